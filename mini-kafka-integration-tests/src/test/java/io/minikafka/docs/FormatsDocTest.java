@@ -9,8 +9,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** The tables of docs/internals/file-formats.md have each new format of the data directory and of the metadata. */
 final class FormatsDocTest {
@@ -23,11 +21,13 @@ final class FormatsDocTest {
                 .toList();
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void eachFeatureOfTheDataDirectoryHasARow(FolderFeature feature) throws IOException {
+    @Test
+    void eachFeatureOfTheDataDirectoryHasARow() throws IOException {
         assertThat(rows("directory format"))
-                .anyMatch(row -> row.startsWith("| " + feature.format() + " | " + feature.description()));
+                .zipSatisfy(
+                        List.of(FolderFeature.values()),
+                        (row, feature) ->
+                                assertThat(row).startsWith("| " + feature.format() + " | " + feature.description()));
     }
 
     @Test

@@ -4,12 +4,11 @@ import io.minikafka.broker.cluster.controller.Controller;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.MetadataChange;
 import io.minikafka.broker.metadata.MetadataEntry;
-import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.QuorumLog;
 import io.minikafka.broker.metadata.SourceSecrets;
 import io.minikafka.broker.storage.DataFolder;
-import io.minikafka.broker.storage.FolderFeature;
+import io.minikafka.broker.storage.PreviousRelease;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.io.IOException;
@@ -168,8 +167,10 @@ final class MetadataVoter implements QuorumLog.Listener, AutoCloseable {
 
     @Override
     public void storing(MetadataEntry entry) {
-        if (entry.changes().contains(new MetadataChange.PutFormat(MetadataFormat.NEWEST))) {
-            folder.require(FolderFeature.METADATA_FORMAT_13);
+        for (MetadataChange change : entry.changes()) {
+            if (change instanceof MetadataChange.PutFormat put) {
+                requireFolderFor(put.format());
+            }
         }
     }
 
@@ -177,8 +178,13 @@ final class MetadataVoter implements QuorumLog.Listener, AutoCloseable {
     public void applied(MetadataImage image) {
         applied = image;
         onDecided.accept(image);
-        if (image.format() == MetadataFormat.NEWEST) { // it may come from a snapshot
-            folder.require(FolderFeature.METADATA_FORMAT_13);
+        requireFolderFor(image.format()); // it may come from a snapshot
+    }
+
+    /** A release that does not know the format of the metadata must not open the folder that stores it. */
+    private void requireFolderFor(int metadataFormat) {
+        if (metadataFormat >= PreviousRelease.METADATA_FORMAT) {
+            folder.excludeOlderReleases();
         }
     }
 

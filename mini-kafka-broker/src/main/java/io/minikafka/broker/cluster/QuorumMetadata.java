@@ -231,7 +231,7 @@ public final class QuorumMetadata implements MetadataStore {
     @Override
     public CompletableFuture<Void> useFormat(int format) {
         MetadataImage known = newest.get();
-        // Also here, because a controller of the previous release cannot read the command.
+        // Also here, because a controller of the previous release cannot read a newer format.
         MetadataFormat.requireAll(known.brokers(), format);
 
         return known.format() >= format

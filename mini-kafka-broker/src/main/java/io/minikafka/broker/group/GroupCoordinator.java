@@ -9,7 +9,6 @@ import io.minikafka.broker.group.classic.LeavingMember;
 import io.minikafka.broker.group.classic.MemberGeneration;
 import io.minikafka.broker.group.classic.SyncGroup;
 import io.minikafka.broker.group.classic.SyncedGroup;
-import io.minikafka.broker.group.model.ClientRegex;
 import io.minikafka.broker.group.model.GroupConfig;
 import io.minikafka.broker.group.model.GroupDescription;
 import io.minikafka.broker.group.model.GroupListing;
@@ -46,7 +45,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -71,7 +69,6 @@ public final class GroupCoordinator {
     private final IdleGroups idle = new IdleGroups();
     private volatile LeaderLag leaders = LeaderLag.NONE; // set before clients are served
     private List<GroupKind<?>> kinds = List.of(); // set before the load
-    private IntFunction<CompletableFuture<Void>> useFormat = format -> CompletableFuture.completedFuture(null);
 
     private volatile boolean ready; // whether each shard has had its first attempt to load, until the close
 
@@ -107,11 +104,6 @@ public final class GroupCoordinator {
 
     public void setLeaders(LeaderLag others) {
         leaders = others;
-    }
-
-    /** Takes the metadata store's {@code useFormat}. Must be called before {@link #load}. */
-    public void useFormatsWith(IntFunction<CompletableFuture<Void>> store) {
-        useFormat = store;
     }
 
     public GroupMemory memory() {
@@ -210,15 +202,6 @@ public final class GroupCoordinator {
     public void prepareSubscription(Access access, String groupId, String regex) {
         RequestChecks.membership(access, groupId);
         MatchedTopics.prepare(regex, () -> topics);
-        CompletableFuture<Void> stored;
-        try {
-            stored = useFormat.apply(ClientRegex.format(regex));
-        } catch (BrokerException e) { // clients take UNSUPPORTED_VERSION for a broker without this group protocol
-            throw new BrokerException(ErrorCode.INVALID_REGULAR_EXPRESSION, "the pattern is large; " + e.getMessage());
-        }
-        if (!stored.isDone() || stored.isCompletedExceptionally()) {
-            throw new BrokerException(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, "the metadata format is being raised");
-        }
     }
 
     private void notifyMembers(String groupId) {

@@ -17,18 +17,6 @@ public final class MetadataFormat {
     /** Of metadata that does not say which one it has. */
     public static final int FIRST = 1;
 
-    /** Transaction coordinators read the partitions that a transactional id has reserved. */
-    public static final int RESERVED_PARTITIONS = 13;
-
-    /** The metadata has the console sessions that a logout has ended. */
-    public static final int LOGOUTS = 13;
-
-    /** Subscriptions and mirrors have larger patterns, and the registry has the policy LENIENT. */
-    public static final int PATTERNS_AND_POLICIES = 13;
-
-    /** The metadata log has {@link MetadataChange.LeaveIsrs}. */
-    public static final int LEAVE_ISRS = 13;
-
     public static final int NEWEST = 13;
 
     private MetadataFormat() {}

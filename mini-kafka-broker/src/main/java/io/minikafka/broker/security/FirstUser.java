@@ -65,7 +65,7 @@ public record FirstUser(Users users, FileSystem files, Path folder) {
         }
     }
 
-    /** The previous release let every user manage the others unless ACLs were asked for, so no administrator may be left. */
+    /** Earlier releases let every user manage the others unless ACLs were asked for, so no administrator may be left. */
     private static boolean isManaged(SecurityConfig config, SecurityImage image) {
         return config.authorization() == Authorization.NONE
                 || config.authorization() == Authorization.ACL

@@ -110,7 +110,7 @@ public sealed interface SecurityChange {
         }
     }
 
-    /** Ends a console session. The previous release cannot read this change. */
+    /** Ends a console session. */
     record LogOut(Logouts.Session session) implements SecurityChange {
         @Override
         public SecurityImage applyTo(SecurityImage image) {

@@ -124,7 +124,6 @@ final class GroupStart {
                 new CoordinatorClock(context.clock, context.ageClock, owner),
                 owner,
                 () -> UUID.randomUUID().toString());
-        groups.useFormatsWith(metadata::useFormat);
         context.teardown.onClose("groups", () -> groups.close().join());
         metadata.onChange((before, after) -> groups.topicsChanged(new SubscribedTopics(after)));
         loaded = groups.withKinds(context.features.groupKinds()).load(new SubscribedTopics(metadata.image()));

@@ -5,7 +5,6 @@ import io.minikafka.broker.config.ListenerCertificates;
 import io.minikafka.broker.config.ListenerConfig;
 import io.minikafka.broker.handler.LoginHandler;
 import io.minikafka.broker.metadata.MetadataCommand;
-import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metrics.QuotaMetrics;
 import io.minikafka.broker.request.ChangeAudit;
@@ -27,7 +26,6 @@ import io.minikafka.broker.security.SingleSignOn;
 import io.minikafka.broker.security.Users;
 import io.minikafka.broker.security.UsersOnly;
 import io.minikafka.broker.storage.DataFolder;
-import io.minikafka.broker.storage.FolderFeature;
 import io.minikafka.broker.tls.ClusterKey;
 import io.minikafka.broker.tls.TlsConfig;
 import io.minikafka.common.api.ConfiguredUser;
@@ -86,7 +84,7 @@ public final class SecurityStart {
             follow(metadata, acls::update);
         }
         if (config.hasLogins()) {
-            logins = Optional.of(logins(folder, metadata));
+            logins = Optional.of(logins(metadata));
             addFirstUser(folder, metadata, atStart);
         }
         new AccessStart(context, metadata)
@@ -112,7 +110,7 @@ public final class SecurityStart {
         return metadata.submit(new MetadataCommand.ChangeSecurity(change));
     }
 
-    private Logins logins(DataFolder folder, MetadataStore metadata) {
+    private Logins logins(MetadataStore metadata) {
         Logins started = new Logins(
                 () -> metadata.image().security(),
                 authorizer,
@@ -129,11 +127,7 @@ public final class SecurityStart {
                 .flatMap(listener -> listener.sasl().signOn().stream())
                 .distinct()
                 .forEach(provider -> started.add(provider, signOnAt(provider, started, metadata)));
-        started.storeLogoutsWith(logOut -> metadata.useFormat(MetadataFormat.LOGOUTS)
-                .thenCompose(used -> metadata.decide(image -> {
-                    folder.require(FolderFeature.LOGOUTS); // here, because an event loop must not wait for the disk
-                    return new MetadataCommand.ChangeSecurity(logOut);
-                })));
+        started.storeLogoutsWith(logOut -> store(metadata, logOut));
         follow(metadata, started::changed);
         return started;
     }

@@ -9,7 +9,6 @@ import io.minikafka.broker.handler.ProducerHandlers;
 import io.minikafka.broker.handler.TransactionHandlers;
 import io.minikafka.broker.handler.TransactionPeerHandlers;
 import io.minikafka.broker.log.PartitionLog;
-import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.PartitionLeaders;
 import io.minikafka.broker.metadata.ProducerIds;
@@ -23,7 +22,6 @@ import io.minikafka.broker.request.HandlerSet;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.stats.TransactionStats;
 import io.minikafka.broker.storage.DataFolder;
-import io.minikafka.broker.storage.FolderFeature;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.broker.topic.Topics;
@@ -37,7 +35,6 @@ import io.minikafka.broker.transaction.TransactionPartition;
 import io.minikafka.broker.transaction.TransactionRouting;
 import io.minikafka.broker.transaction.TransactionalOffsets;
 import io.minikafka.common.acl.AclOperation;
-import io.minikafka.common.error.BrokerException;
 import io.netty.util.concurrent.EventExecutor;
 import java.io.IOException;
 import java.time.Duration;
@@ -58,15 +55,12 @@ final class TransactionStart {
     private final boolean isCluster;
     private final StartContext context;
     private final DataFolder folder;
-    private final MetadataStore metadata;
     private final TopicRegistry registry;
     private final EventExecutor owner;
     private final InternalTopicLogs state;
     private final LocalPartitions partitions;
     private final OpenTransactionCheck check;
     private final TransactionCoordinator coordinator;
-    private CompletableFuture<Void>
-            formatRaised; // on the owner only; null until a transaction could reserve partitions
     private boolean isWatched; // written by the start, or else when the first producer needs the topic
 
     TransactionStart(StartContext context, Topics topics, Leaders leaders) {
@@ -75,8 +69,7 @@ final class TransactionStart {
         this.isCluster = leaders.leaders().isCluster();
         this.context = context;
         this.folder = leaders.folder();
-        this.metadata = leaders.metadata();
-        ProducerIds producerIds = new ProducerIds(metadata);
+        ProducerIds producerIds = new ProducerIds(leaders.metadata());
         this.owner = context.threads.start("mini-kafka-transactions");
         this.state = new InternalTopicLogs(
                 registry,
@@ -92,8 +85,7 @@ final class TransactionStart {
                         owner,
                         leaders.routing().markers(partitions),
                         producerIds::next,
-                        leaders.folder().lostLastWrites() && !isCluster,
-                        this::allowsReservations),
+                        leaders.folder().lostLastWrites() && !isCluster),
                 state,
                 () -> topics.createInternal(settings.stateTopic()).thenRun(this::watch),
                 groupId -> offsetsOf(groupId, registry));
@@ -122,21 +114,6 @@ final class TransactionStart {
                 topic,
                 registry.topicId(topic).orElseThrow(),
                 CoordinatorRuntime.partitionOf(groupId, registry.partitionCount(topic)));
-    }
-
-    /** Raises the formats, because the previous release would overlook a reservation. A cluster waits for its last upgrade. */
-    private boolean allowsReservations() {
-        if (formatRaised == null || formatRaised.isCompletedExceptionally()) {
-            try {
-                if (!isCluster) {
-                    folder.require(FolderFeature.RESERVED_PARTITIONS);
-                }
-                formatRaised = metadata.useFormat(MetadataFormat.RESERVED_PARTITIONS);
-            } catch (BrokerException e) {
-                return false;
-            }
-        }
-        return formatRaised.isDone() && !formatRaised.isCompletedExceptionally();
     }
 
     /** Loads what transactional producers have left, if there were any. In a cluster, others may make the first one begin. */

@@ -5,10 +5,7 @@ package io.minikafka.broker.storage;
  * {@link DataFolder#require} before it writes, and has a row in docs/internals/file-formats.md that begins with its description.
  */
 public enum FolderFeature {
-    RESERVED_PARTITIONS(8, "a transaction that reserves partitions for the next one"),
-    RESTORE(8, "the result of a restore"),
-    LOGOUTS(8, "a logout from the console"),
-    METADATA_FORMAT_13(8, "metadata of format 13");
+    ;
 
     /** The newest format that this release reads. */
     public static final int NEWEST_FORMAT = 8;

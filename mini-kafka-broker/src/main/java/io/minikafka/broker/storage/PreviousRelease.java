@@ -5,13 +5,13 @@ package io.minikafka.broker.storage;
  * to its formats at the first start. docs/internals/releasing.md says what to delete when it moves.
  */
 public final class PreviousRelease {
-    public static final String NAME = "2027-01-05";
+    public static final String NAME = "2027-01-09";
 
     /** The newest format of a data folder that it opens. */
-    public static final int FOLDER_FORMAT = 7;
+    public static final int FOLDER_FORMAT = 8;
 
     /** The newest format of a cluster's metadata that it knows. */
-    public static final int METADATA_FORMAT = 12;
+    public static final int METADATA_FORMAT = 13;
 
     /** Ends each refusal of a broker that is older. */
     public static final String HOW_TO_UPGRADE =

@@ -3,7 +3,6 @@ package io.minikafka.broker.transaction;
 import io.minikafka.broker.coordinator.CoordinatorClock;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -12,7 +11,6 @@ import java.util.function.Supplier;
  * @param owner the only thread that touches the shards
  * @param producerIds gives ids that nobody has
  * @param lostLogEnds whether the logs of a single broker may have lost their last records, because the machine has stopped
- * @param allowsReservations whether the storage format has, or now gets, the {@link Reservation} of partitions
  */
 public record TransactionContext(
         TransactionConfig config,
@@ -20,5 +18,4 @@ public record TransactionContext(
         EventExecutor owner,
         MarkerWriter markers,
         Supplier<CompletableFuture<Long>> producerIds,
-        boolean lostLogEnds,
-        BooleanSupplier allowsReservations) {}
+        boolean lostLogEnds) {}

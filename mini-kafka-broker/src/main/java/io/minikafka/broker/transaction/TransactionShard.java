@@ -294,9 +294,7 @@ final class TransactionShard implements CoordinatorShard {
     /** Without syncs, a record costs too little to be worth a reservation. With outdated epochs, it would pass for one before a loss. */
     private TransactionMetadata reserving(TransactionMetadata decided) {
         return decided.with(
-                log.syncsEachAppend()
-                                && !decided.epochs().outdated()
-                                && context.allowsReservations().getAsBoolean()
+                log.syncsEachAppend() && !decided.epochs().outdated()
                         ? decided.reserved().after(decided.partitions())
                         : Reservation.NONE);
     }

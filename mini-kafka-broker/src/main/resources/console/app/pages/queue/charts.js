@@ -100,7 +100,7 @@ function changes(before, partitions) {
         const key = `${now.topic}-${now.partition}`;
         const old = before.get(key) ?? now;
         added += Math.max(0, now.endOffset - old.endOffset - Math.max(0, (now.markers ?? 0) - (old.markers ?? 0)));
-        finished += now.processed < 0 || old.processed < 0 ? NaN : Math.max(0, now.processed - old.processed);
+        finished += Math.max(0, now.processed - old.processed);
         if (!now.lagUnknown) before.set(key, now); // the leader's next answer would look like many new jobs
     }
     return { added, finished };

@@ -60,22 +60,6 @@ final class GroupCoordinatorTest {
     }
 
     @Test
-    void aLargePatternIsNotAdmittedBeforeTheClusterHasStoredItsFormat() {
-        CompletableFuture<Void> stored = new CompletableFuture<>();
-        Runnable subscribe = () -> coordinator.prepareSubscription(Access.BROKER, "g", "a{1,64}b{1,64}");
-
-        coordinator.useFormatsWith(format -> {
-            throw new BrokerException(ErrorCode.UNSUPPORTED_VERSION, "upgrade for " + format);
-        });
-        assertThatThrownBy(subscribe::run).hasMessageContaining("the pattern is large; upgrade for 13");
-        coordinator.useFormatsWith(format -> stored);
-        assertThatThrownBy(subscribe::run).hasMessageContaining("being raised");
-
-        stored.complete(null);
-        subscribe.run();
-    }
-
-    @Test
     void refusesRequestsUntilItHasLoaded() {
         assertFails(coordinator.list(Access.BROKER), ErrorCode.COORDINATOR_LOAD_IN_PROGRESS);
 

@@ -98,8 +98,7 @@ final class TransactionHandlersTest {
                 ImmediateEventExecutor.INSTANCE,
                 null,
                 null,
-                false,
-                () -> false);
+                false);
         return new TransactionCoordinator(context, missing, null, null);
     }
 }

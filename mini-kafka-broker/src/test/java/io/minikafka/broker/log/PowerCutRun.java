@@ -136,7 +136,7 @@ final class PowerCutRun {
             assertThat(logs.log(A).epochs().at(4)).as("leader epoch").isEqualTo(logs.leaderEpoch);
         }
         assertThat(!hasJournal || logs.folder.hasJournal())
-                .as("the previous release is kept out")
+                .as("meta.json names the journal")
                 .isTrue();
         for (TopicPartition partition : logs.specs.keySet()) {
             PartitionLog log = logs.log(partition);

@@ -89,7 +89,7 @@ final class ClusterSimulation {
     private ClusterSimulation(long seed, Consumer<String> trace, Optional<Path> disks) {
         random = new Random(seed * 0x9E3779B97F4A7C15L); // neighbouring seeds would begin alike
         this.trace = trace;
-        quorum = new SimQuorum(this, seed % 3 == 0 ? MetadataFormat.FIRST : MetadataFormat.LEAVE_ISRS);
+        quorum = new SimQuorum(this, seed % 3 == 0 ? MetadataFormat.FIRST : MetadataFormat.NEWEST);
         brokers = IntStream.range(0, chance(3) ? 5 : 3)
                 .mapToObj(id -> new SimBroker(this, id, disks))
                 .toList();

@@ -55,7 +55,7 @@ final class DataFolderTest {
             assertThat(clusterId).matches("[A-Za-z0-9_][A-Za-z0-9_-]{21}");
             assertThat(folder.stoppedCleanly()).isFalse();
             assertThat(Files.readString(path.resolve("meta.json")))
-                    .contains("\"formatVersion\" : 7", "\"brokerId\" : 1", clusterId);
+                    .contains("\"formatVersion\" : 8", "\"brokerId\" : 1", clusterId);
         }
         try (DataFolder folder = open(1)) {
             assertThat(folder.clusterId()).isEqualTo(clusterId);
@@ -128,7 +128,7 @@ final class DataFolderTest {
     void aNewerFormatIsRefusedWithBothVersions() throws IOException {
         open(1).close();
         Path meta = path.resolve("meta.json");
-        Files.writeString(meta, Files.readString(meta).replace("\"formatVersion\" : 7", "\"formatVersion\" : 99"));
+        Files.writeString(meta, Files.readString(meta).replace("\"formatVersion\" : 8", "\"formatVersion\" : 99"));
 
         assertThatThrownBy(() -> open(1))
                 .hasMessage("data folder " + path + " has format version 99, this version of Mini Kafka knows up to "

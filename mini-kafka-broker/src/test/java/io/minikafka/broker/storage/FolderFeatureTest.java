@@ -23,17 +23,22 @@ final class FolderFeatureTest {
         return DataFolder.open(path, 1, disk);
     }
 
+    private void writeFormat(int format) throws IOException {
+        Files.writeString(
+                path.resolve("meta.json"), "{\"formatVersion\" : " + format + ",\"brokerId\":1,\"clusterId\":\"id\"}");
+    }
+
     private void assertFormat(int format) throws IOException {
         assertThat(Files.readString(path.resolve("meta.json"))).contains("\"formatVersion\" : " + format + ",");
     }
 
     @Test
     void anOldFolderIsRaisedOnlyWhenOlderReleasesAreExcluded() throws IOException {
-        Files.writeString(path.resolve("meta.json"), "{\"formatVersion\" : 2,\"brokerId\":1,\"clusterId\":\"id\"}");
+        writeFormat(2);
         try (DataFolder folder = open()) {
             assertFormat(2);
             folder.excludeOlderReleases();
-            assertFormat(7);
+            assertFormat(PreviousRelease.FOLDER_FORMAT);
         }
         try (DataFolder folder = open()) {
             assertThat(folder.isInCluster()).isTrue();
@@ -42,47 +47,28 @@ final class FolderFeatureTest {
 
     @Test
     void neitherLeavingNorJoiningAClusterLowersTheFormat() throws IOException {
+        writeFormat(FolderFeature.NEWEST_FORMAT);
         try (DataFolder folder = open()) {
-            folder.require(FolderFeature.RESTORE);
             folder.join("first", "");
             folder.leaveCluster();
-            assertFormat(8);
-        }
-    }
-
-    @Test
-    void aJournalRaisesTheFormatOnlyWhileItExists() throws IOException {
-        try (DataFolder folder = open()) {
-
-            folder.setHasJournal(true);
-            assertFormat(8);
-        }
-
-        try (DataFolder folder = open()) {
-            assertThat(folder.hasJournal()).isTrue();
-            folder.setHasJournal(false);
-            assertFormat(7);
-
-            folder.setHasJournal(true);
-            folder.require(FolderFeature.METADATA_FORMAT_13);
-            folder.setHasJournal(false);
-            assertFormat(8);
+            assertFormat(FolderFeature.NEWEST_FORMAT);
         }
     }
 
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it deletes or replaces a file that is open")
     void aFormatThatCouldNotBeWrittenIsWrittenByTheNextCall() throws IOException {
+        writeFormat(7);
         try (DataFolder folder = open()) {
             disk.failRename(true);
-            assertThatThrownBy(() -> folder.require(FolderFeature.RESTORE))
+            assertThatThrownBy(folder::excludeOlderReleases)
                     .isInstanceOf(BrokerException.class)
                     .hasMessageContaining("meta.json");
             assertFormat(7);
 
             disk.failRename(false);
-            folder.require(FolderFeature.RESTORE);
-            assertFormat(8);
+            folder.excludeOlderReleases();
+            assertFormat(PreviousRelease.FOLDER_FORMAT);
 
             Files.delete(path.resolve(".lock"));
             assertThatThrownBy(this::open).hasMessageContaining("is in use");

@@ -110,7 +110,7 @@ final class LeaveClusterTest {
                     .as(err.toString(UTF_8))
                     .isZero();
             assertThat(out.toString(UTF_8)).contains("may lack their last records: ", "orders-0");
-            assertThat(lost.dataFolder(1).resolve("meta.json")).content().contains("\"formatVersion\" : 7,");
+            assertThat(lost.dataFolder(1).resolve("meta.json")).content().contains("\"formatVersion\" : 8,");
             Files.createDirectories(next);
             Files.move(lost.dataFolder(1), next.resolve("broker-1"));
         }

@@ -40,8 +40,7 @@ final class LoadAfterLossTest {
                 owner,
                 markers,
                 () -> CompletableFuture.completedFuture(7L),
-                lostLogEnds,
-                () -> false);
+                lostLogEnds);
         return new TransactionCoordinator(context, topic, () -> CompletableFuture.completedFuture(null), group -> OUT);
     }
 

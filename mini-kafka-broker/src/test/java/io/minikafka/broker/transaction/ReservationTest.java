@@ -48,16 +48,6 @@ final class ReservationTest extends TransactionCoordinatorTestBase {
     }
 
     @Test
-    void nothingIsReservedWhileAnOlderReleaseCouldReadIt() {
-        allowsReservations = false;
-
-        begunAgain();
-
-        assertThat(stored().state()).isEqualTo(TransactionState.ONGOING);
-        assertThat(stored().reserved()).isEqualTo(Reservation.NONE);
-    }
-
-    @Test
     void tooManyPartitionsAreNotReserved() {
         TransactionSender sender = begun("a");
         coordinator

@@ -43,8 +43,7 @@ final class SimBroker implements OpenTransactionCheck.Partitions {
                 ImmediateEventExecutor.INSTANCE,
                 this::writeMarker,
                 world::newProducerId,
-                lostLogEnds,
-                () -> true);
+                lostLogEnds);
         coordinator = new TransactionCoordinator(
                 context, new StateTopic(), CompletableFuture::new, group -> world.storage.offsets().id);
     }

@@ -35,7 +35,6 @@ abstract class TransactionCoordinatorTestBase {
     boolean syncs;
     boolean isReplicated;
     boolean hasLostRecords;
-    boolean allowsReservations = true;
     TransactionCoordinator coordinator;
 
     @BeforeEach
@@ -54,8 +53,7 @@ abstract class TransactionCoordinatorTestBase {
                     return markerWritten;
                 },
                 () -> CompletableFuture.completedFuture(++producerIds),
-                false,
-                () -> allowsReservations);
+                false);
         coordinator = new TransactionCoordinator(
                 context, new OnePartition(), () -> CompletableFuture.completedFuture(null), group -> OUT);
         coordinator.load().join();

@@ -6,10 +6,7 @@ import io.minikafka.admin.TopicListing;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.failure.Failures;
-import io.minikafka.cli.terminal.Confirmation;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.acl.AclOperation;
-import io.minikafka.common.api.ApiVersions;
 import io.minikafka.common.api.DescribeCluster;
 import io.minikafka.common.api.Settlement;
 import io.minikafka.common.config.Nearest;
@@ -67,30 +64,12 @@ public final class Session implements AutoCloseable {
     public CliException failure(Throwable thrown) {
         CliException failure = Failures.of(thrown, purpose);
         return failure.getCause() instanceof BrokerException refusal && refusal.code() == ErrorCode.METHOD_NOT_FOUND
-                ? tooOld(failure.getMessage(), refusal)
+                ? new CliException(
+                        ExitCode.FAILED,
+                        "a broker is too old for this command: " + failure.getMessage(),
+                        "upgrade all brokers, or use the command line of their release",
+                        refusal)
                 : failure;
-    }
-
-    /** The part of a result that the previous release omits. Fails without it, so that no command acts without its check. */
-    public static <T> T served(Optional<T> part, String check) {
-        return part.orElseThrow(() -> tooOld("it cannot check " + check, null));
-    }
-
-    /** Asks about a change that carries its preview. The previous release, which has no {@code planMoves}, would ignore that. */
-    public void confirm(Confirmation consent, Streams streams, String question) {
-        ApiVersions.Request versions = new ApiVersions.Request(Optional.empty(), Optional.empty());
-        if (!consent.isGiven() && !call(versions).methods.contains("planMoves")) {
-            throw tooOld("it cannot check that the preview still applies after the question", null);
-        }
-        consent.ask(streams, question);
-    }
-
-    private static CliException tooOld(String reason, BrokerException cause) {
-        return new CliException(
-                ExitCode.FAILED,
-                "a broker is too old for this command: " + reason,
-                "upgrade all brokers, or use the command line of their release",
-                cause);
     }
 
     /** Waits for an answer. The client limits the time. */

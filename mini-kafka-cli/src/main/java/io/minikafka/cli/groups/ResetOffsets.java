@@ -98,8 +98,7 @@ final class ResetOffsets {
                 return ExitCode.OK;
             }
             String offsets = Amount.count(plan.size(), "offset");
-            session.confirm(
-                    consent, streams, loss + "Change " + offsets + " of group " + GroupQuery.shown(groupId) + "?");
+            consent.ask(streams, loss + "Change " + offsets + " of group " + GroupQuery.shown(groupId) + "?");
             apply(session, plan);
             if (common.json()) {
                 plan.forEach(this::printJson);

@@ -58,7 +58,7 @@ public final class QueuesPurge implements Callable<Integer> {
                 QueuesDelete.table(List.of(queue)).printTo(streams.out());
             }
             if (!consent.isDryRun()) {
-                session.confirm(consent, streams, "Drop these unfinished jobs of queue " + groupId + "?");
+                consent.ask(streams, "Drop these unfinished jobs of queue " + groupId + "?");
                 streams.interrupts()
                         .explain(
                                 "queue " + groupId + " may have been purged",
@@ -102,7 +102,6 @@ public final class QueuesPurge implements Callable<Integer> {
                 .toList();
     }
 
-    /** It is never retried, because the previous release, which --yes admits, would drop newer jobs. */
     private void purge(Session session, List<AlterOffsets.Partition> all, Execution execution) {
         if (all.isEmpty()) {
             return;

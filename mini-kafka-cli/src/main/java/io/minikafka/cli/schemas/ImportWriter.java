@@ -29,7 +29,7 @@ final class ImportWriter implements ImportTarget {
     private final Session session;
     private final ImportPlan plan;
     private final List<SchemaOption> options;
-    private boolean takesBatches = true; // the previous release does not
+    private boolean takesBatches = true; // until the broker denies this user a batch
 
     /** @param options for each registration */
     ImportWriter(Session session, ImportPlan plan, List<SchemaOption> options) {
@@ -107,7 +107,7 @@ final class ImportWriter implements ImportTarget {
             try {
                 return session.call(new ChangeSchemas.Request(steps.subList(0, count))).steps;
             } catch (CliException e) {
-                if (!e.hasCode(ErrorCode.METHOD_NOT_FOUND, ErrorCode.CLUSTER_AUTHORIZATION_FAILED)) {
+                if (!e.hasCode(ErrorCode.CLUSTER_AUTHORIZATION_FAILED)) {
                     throw e;
                 }
                 takesBatches = false;

@@ -84,8 +84,7 @@ final class AclPlanner {
                 List.of(),
                 List.of(),
                 Optional.of(new CheckAccessChange.Users(List.copyOf(users), administrators))));
-        Iterator<AclEffect> effects =
-                Session.served(answer.acls, "who gains and loses access").iterator();
+        Iterator<AclEffect> effects = answer.acls.orElseThrow().iterator();
         Map<Acl, Plan.Stage> created = new LinkedHashMap<>();
         missing.keySet().forEach(acl -> created.put(acl, create(acl, effects.next())));
         surplus.forEach(acl -> delete(acl, effects.next()));

@@ -1,6 +1,5 @@
 package io.minikafka.cli.setup;
 
-import io.minikafka.cli.connection.Session;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.CheckAccessChange;
@@ -56,7 +55,7 @@ record Lockout(Plan plan) {
     private List<Need> lost(List<Acl> created, List<Acl> deleted, List<Need> needs) {
         CheckAccessChange.Request change =
                 new CheckAccessChange.Request(created, deleted, List.of(), List.of(), needs, Optional.empty());
-        return Session.served(plan.session.call(change).lost, "what new ACLs take from this user");
+        return plan.session.call(change).lost.orElseThrow();
     }
 
     private void refuse(Need need, String rest) {

@@ -8,7 +8,6 @@ import io.minikafka.admin.NewTopic;
 import io.minikafka.admin.TopicListing;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
-import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.topics.RestoreHint;
 import io.minikafka.cli.topics.TopicsDelete;
@@ -222,11 +221,6 @@ final class TopicPlanner {
     private List<CompletableFuture<Void>> deleteIfSame(List<Map.Entry<String, String>> topics) {
         Map<String, String> ids = inOrder(topics);
         hint = RestoreHint.beforeDeletion(session, ids.keySet());
-        session.get(admin.describeTopics(ids.keySet()).all()).forEach((name, now) -> {
-            if (!now.topicId().equals(ids.get(name))) { // the previous release ignores the ids in the request
-                throw new CliException(ExitCode.FAILED, "it was deleted and created again while this command ran", "");
-            }
-        });
         CompletableFuture<Void> deleted = CompletableFuture.completedFuture(null);
         CompletableFuture<Void> left = new CompletableFuture<>();
         try {

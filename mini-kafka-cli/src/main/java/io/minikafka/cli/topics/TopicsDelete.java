@@ -72,8 +72,7 @@ public final class TopicsDelete implements Callable<Integer> {
             if (consent.isDryRun()) {
                 validate(session, List.copyOf(names));
             } else {
-                session.confirm(
-                        consent, streams, "Delete " + Amount.count(found.size(), "topic") + " with all records?");
+                consent.ask(streams, "Delete " + Amount.count(found.size(), "topic") + " with all records?");
                 hint = RestoreHint.beforeDeletion(session, names);
                 Map<String, String> ids = new LinkedHashMap<>();
                 found.forEach(topic -> ids.put(topic.name(), topic.topicId()));

@@ -101,18 +101,17 @@ public final class TopicsGrow implements Callable<Integer> {
     /** Fails if a visible streams group depends on the topic. Returns a warning if other groups are hidden. */
     public static Optional<String> checkStreams(Session session, String topic) {
         if (!session.call(new Metadata.Request(Optional.of(List.of()), false)).mayHaveStreamsGroups) {
-            return Optional.empty(); // so the previous release, which lacks the check, is served too
+            return Optional.empty();
         }
         CheckLoss.Request change = new CheckLoss.Request(
                 List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), Optional.of(topic));
         CheckLoss.Growth growth;
         try {
-            growth = Session.served(
-                    session.retrying(
-                                    () -> session.call(change),
-                                    code -> code.retriable() && code != ErrorCode.COORDINATOR_NOT_AVAILABLE)
-                            .growth,
-                    "whether a streams group uses topic " + topic);
+            growth = session.retrying(
+                            () -> session.call(change),
+                            code -> code.retriable() && code != ErrorCode.COORDINATOR_NOT_AVAILABLE)
+                    .growth
+                    .orElseThrow();
         } catch (CliException e) {
             throw new CliException(
                     e.exitCode(),

@@ -79,7 +79,7 @@ public final class TopicsTrim implements Callable<Integer> {
                 new LossWarnings(session, streams).printGroups(List.of(), request.partitions);
             }
             if (!consent.isDryRun() && records > 0) {
-                session.confirm(consent, streams, "Delete " + Amount.count(records, "record") + "?");
+                consent.ask(streams, "Delete " + Amount.count(records, "record") + "?");
             }
             if (!consent.isDryRun() && cuts.stream().anyMatch(cut -> cut.newStart() > 0)) {
                 // Without records, it completes a trim that has timed out. A refusal means that there was none.

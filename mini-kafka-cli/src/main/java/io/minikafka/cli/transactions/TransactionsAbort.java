@@ -94,7 +94,7 @@ public final class TransactionsAbort implements Callable<Integer> {
 
     private void abort(Session session, String what, Runnable request) {
         if (!consent.isDryRun()) {
-            session.confirm(consent, streams, "Abort " + what + "?");
+            consent.ask(streams, "Abort " + what + "?");
             request.run();
         }
         if (common.json()) {

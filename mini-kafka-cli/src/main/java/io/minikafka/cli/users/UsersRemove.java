@@ -75,12 +75,6 @@ public final class UsersRemove implements Callable<Integer> {
             consent.ask(streams, "Remove " + what + "?");
             DeleteUser.Result removed = session.call(new DeleteUser.Request(
                     name, keepAcls, Optional.of(new DeleteUser.Shown(user.passwordChangedMs, acls))));
-            if (removed.acls.isEmpty() && !acls.isEmpty()) {
-                throw new CliException(
-                        ExitCode.FAILED,
-                        "user " + name + " was removed, but a broker of the previous release keeps the ACLs",
-                        "remove them with mini-kafka acls remove, or a new user of this name gets them");
-            }
             if (!common.json()) {
                 streams.out().line(SafeText.of(described(user, removed.acls) + " was removed"));
             }

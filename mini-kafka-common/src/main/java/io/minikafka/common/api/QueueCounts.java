@@ -22,8 +22,7 @@ public abstract class QueueCounts implements ApiMessage {
     static Map<QueueCount, Long> readCounts(JsonObject in) {
         Map<QueueCount, Long> counts = new EnumMap<>(QueueCount.class);
         for (QueueCount count : QueueCount.values()) {
-            long absent = count == QueueCount.PROCESSED ? -1 : 0;
-            counts.put(count, in.int64(count.wireName(), Long.MIN_VALUE, Long.MAX_VALUE, absent));
+            counts.put(count, in.int64(count.wireName(), Long.MIN_VALUE, Long.MAX_VALUE, 0));
         }
         return counts;
     }

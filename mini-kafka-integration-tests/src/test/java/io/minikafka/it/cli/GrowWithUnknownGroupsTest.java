@@ -12,14 +12,9 @@ import io.minikafka.broker.request.RequestHook;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.broker.topic.Topics;
-import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.ApiRequest;
-import io.minikafka.common.api.CheckLoss;
-import io.minikafka.common.api.CreatePartitions;
-import io.minikafka.common.api.Metadata;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
-import io.minikafka.doubles.ScriptedServer;
 import io.minikafka.it.TestBroker;
 import io.minikafka.it.kafka.IdleStreamsApplication;
 import java.io.IOException;
@@ -97,17 +92,6 @@ final class GrowWithUnknownGroupsTest {
         }
     }
 
-    @Test
-    void thePreviousReleaseGrowsATopicOnlyIfThereCannotBeStreamsGroups() {
-        assertThat(growWithoutCheck(false).status()).isZero();
-
-        Ran refused = growWithoutCheck(true);
-        assertThat(refused.err())
-                .contains("too old for this command: it cannot check whether a streams group uses topic orders");
-        assertThat(refused.out()).isEmpty();
-        assertThat(refused.status()).isEqualTo(1);
-    }
-
     @ParameterizedTest
     @CsvSource({
         "listGroups,CLUSTER_AUTHORIZATION_FAILED,0,could not check",
@@ -171,37 +155,5 @@ final class GrowWithUnknownGroupsTest {
                 address,
                 "--timeout",
                 "60");
-    }
-
-    /** The previous release ignores {@code growTopic}. */
-    private static Ran growWithoutCheck(boolean mayHaveStreamsGroups) {
-        Metadata.Partition partition = new Metadata.Partition(0, 1, 0, List.of(1), List.of(1), List.of());
-        Metadata.Topic orders =
-                new Metadata.Topic("orders", Optional.of("id"), false, 1, List.of(partition), Optional.empty());
-        try (ScriptedServer server = new ScriptedServer()) {
-            server.answer(
-                    ApiMethod.METADATA,
-                    Metadata.Request.class,
-                    request -> new Metadata.Result(
-                            "test",
-                            1,
-                            List.of(new Metadata.Broker(1, "127.0.0.1", server.port())),
-                            List.of(orders),
-                            false,
-                            mayHaveStreamsGroups));
-            server.answer(
-                    ApiMethod.CHECK_LOSS,
-                    CheckLoss.Request.class,
-                    request -> new CheckLoss.Result(List.of(), Optional.empty()));
-            server.serve(
-                    ApiMethod.CREATE_PARTITIONS,
-                    CreatePartitions.Request.class,
-                    (request, call) -> call.result(
-                            json -> json.writeRawValue("{\"topics\":[{\"name\":\"orders\",\"partitions\":2}]}")));
-
-            server.listen();
-
-            return grow(server.address(), "2");
-        }
     }
 }

@@ -11,7 +11,6 @@ import io.minikafka.broker.request.RequestHook;
 import io.minikafka.broker.request.Responder;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.cli.terminal.Terminals;
-import io.minikafka.common.api.CheckAccessChange;
 import io.minikafka.common.api.ExplainAccess;
 import io.minikafka.common.api.ListGroups;
 import io.minikafka.common.error.BrokerException;
@@ -44,7 +43,6 @@ final class RewordedMessagesTest {
     private static Broker broker;
 
     private static volatile boolean listsGroups = true;
-    private static volatile boolean explainsAcls = true;
 
     private static BrokerException reworded(BrokerException failure) {
         BrokerException reworded = new BrokerException(failure.code(), "other words");
@@ -56,10 +54,6 @@ final class RewordedMessagesTest {
         @Override
         @SuppressWarnings("unchecked") // the result keeps its class
         public Optional<ErrorCode> result(R result, List<LogRegion> regions) {
-            if (result instanceof CheckAccessChange.Result checked && !explainsAcls) {
-                exchange.reply((R) checked.withAcls(Optional.empty()), regions);
-                return Optional.empty();
-            }
             exchange.reply(
                     result instanceof ExplainAccess.Result access
                             ? (R) new ExplainAccess.Result(access.allowed, "other words", access.acl, access.decidedBy)
@@ -164,22 +158,6 @@ final class RewordedMessagesTest {
             assertThat(as("admin", "", "queues redrive payers").err()).contains("--force skips this check");
         } finally {
             listsGroups = true;
-        }
-    }
-
-    /** The previous release omits that field. */
-    @Test
-    void applyChangesNothingIfTheBrokerDoesNotExplainItsAcls() throws IOException {
-        explainsAcls = false;
-        try {
-            Ran ran =
-                    as("admin", "topics: {wages: {}}\nacls: [{user: ann, topic: wages, allow: all}]", "apply - --yes");
-
-            assertThat(ran.err()).contains("too old for this command: it cannot check who gains and loses access");
-            assertThat(ran.status()).isEqualTo(1);
-            assertThat(ok(as("admin", "", "export")).out()).doesNotContain("wages");
-        } finally {
-            explainsAcls = true;
         }
     }
 

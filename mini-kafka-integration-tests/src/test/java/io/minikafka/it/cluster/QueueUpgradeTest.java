@@ -78,38 +78,6 @@ final class QueueUpgradeTest {
         }
     }
 
-    @Test
-    void noConditionOfAChangeIsIgnored(@TempDir Path folder) throws Exception {
-        try (ProcessCluster cluster = Operator.newCluster(folder)) {
-            cluster.start(old, 1, 2, 3);
-            ok(cluster, 1, "queues create mailers mails -p 3 -r 3");
-            awaitInSync(cluster);
-            cluster.stop(1);
-            cluster.start(BrokerProcess.classPathAndMain(), 1);
-            awaitInSync(cluster);
-
-            for (String command : List.of("queues purge mailers", "topics delete mails")) {
-                eventually()
-                        .untilAsserted(
-                                () -> assertThat(run(cluster, 2, command, "").err())
-                                        .contains("a broker is too old for this command"));
-            }
-            String toOld = "{'forwardTo':2,'groupId':'mailers','partitions':[{'topic':'mails','partition':0,";
-            for (String call : List.of(
-                    "alterOffsets " + toOld + "'to':'purge','before':0}]}",
-                    "alterOffsets " + toOld + "'to':'latest','oldOffset':0}]}",
-                    "deleteRecords " + toOld + "'offset':0,'topicId':'AAAAAAAAAAAAAAAAAAAAAg'}]}",
-                    "produce " + toOld + "'producerId':1,'records':[{'value':'v'}]}]}",
-                    "abortTransaction {'forwardTo':2,'transactionalId':'t','startMs':1}")) {
-                assertThat(run(cluster, 1, "rpc " + call.replace('\'', '"'), "").err())
-                        .as(call)
-                        .contains("broker 2 has to be upgraded");
-            }
-            CliTestBase.ok(run(cluster, 1, "produce mails", "a\nb\nc\n"));
-            ok(cluster, 1, "topics trim mails --before latest --yes");
-        }
-    }
-
     private static void awaitCounts(ProcessCluster cluster, int ready, int pending) {
         eventually()
                 .untilAsserted(() -> assertThat(ok(cluster, 2, "queues list"))

@@ -48,10 +48,6 @@ final class LogoutTest extends SingleSignOnTestBase {
             assertThat(status(ofSignOn, before)).isEqualTo(401);
         }
 
-        assertThat(folder.resolve("restarted/meta.json"))
-                .as("the previous release, which would accept the cookies, refuses the directory")
-                .content()
-                .contains("\"formatVersion\" : 8,");
         try (Broker after = start("restarted")) {
             assertThat(status(ofPassword, after)).isEqualTo(401);
             assertThat(status(ofSignOn, after)).isEqualTo(401);

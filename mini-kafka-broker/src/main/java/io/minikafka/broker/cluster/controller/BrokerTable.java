@@ -5,7 +5,6 @@ import io.minikafka.broker.cluster.controller.ControllerRequest.Heartbeat;
 import io.minikafka.broker.cluster.controller.ControllerRequest.RegisterBroker;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.BrokerImage.State;
-import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.storage.PreviousRelease;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
@@ -235,15 +234,10 @@ final class BrokerTable {
                 .orElse(Long.MAX_VALUE);
     }
 
-    /** A new format ends the way back to the previous release. So only a failure raises it, and only if that saves much. */
     private static void retire(BrokerImage broker, State state, Draft draft) {
         if (broker.state() != state) {
             draft.put(broker.with(state));
-            if (draft.leaveIsrs(broker.id()) > Decision.MAX_PARTITIONS_IN_ENTRY
-                    && state == State.FENCED
-                    && draft.brokers().values().stream().allMatch(it -> it.format() >= MetadataFormat.LEAVE_ISRS)) {
-                draft.useFormat(MetadataFormat.LEAVE_ISRS);
-            }
+            draft.leaveIsrs(broker.id());
         }
     }
 

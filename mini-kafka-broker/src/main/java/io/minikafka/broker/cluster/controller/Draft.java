@@ -6,7 +6,6 @@ import io.minikafka.broker.metadata.BrokerImage.State;
 import io.minikafka.broker.metadata.GroupConfigs;
 import io.minikafka.broker.metadata.MetadataChange;
 import io.minikafka.broker.metadata.MetadataChange.LeaveIsrs;
-import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MirrorImage;
 import io.minikafka.broker.metadata.PartitionImage;
@@ -227,11 +226,10 @@ final class Draft {
     }
 
     /** Takes a broker out of all ISRs, and returns out of how many. */
-    int leaveIsrs(int broker) {
+    void leaveIsrs(int broker) {
         List<TopicPartition> inSync = inSync(broker);
         inSync.forEach(id -> change(id, partition -> partition.removeFromIsr(broker)));
         leaver = inSync.isEmpty() ? leaver : OptionalInt.of(broker);
-        return inSync.size();
     }
 
     List<TopicPartition> inSync(int broker) {
@@ -296,8 +294,7 @@ final class Draft {
         Map<TopicPartition, PartitionImage> single = new HashMap<>(changedPartitions);
         single.keySet().removeIf(id -> changedTopics.containsKey(id.topic()));
         List<LeaveIsrs> together = leaver.stream()
-                .filter(broker ->
-                        format >= MetadataFormat.LEAVE_ISRS && inSync(broker).isEmpty())
+                .filter(broker -> inSync(broker).isEmpty())
                 .mapToObj(broker -> takeLeaving(broker, single))
                 .toList();
         return Stream.concat(

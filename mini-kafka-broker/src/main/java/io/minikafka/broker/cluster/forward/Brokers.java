@@ -3,10 +3,8 @@ package io.minikafka.broker.cluster.forward;
 import io.minikafka.broker.cluster.Peers;
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.metadata.BrokerImage;
-import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MetadataStore;
-import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.request.BrokerAddresses;
 import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.Dispatcher;
@@ -153,12 +151,6 @@ public record Brokers(
         if (broker == self) {
             return askSelf(client, method, params);
         }
-        BrokerImage target = metadata.image().brokers().get(broker);
-        if (target != null && target.format() < MetadataFormat.NEWEST && hasCondition(method, params)) {
-            return CompletableFuture.failedFuture(BrokerException.ofElement(
-                    ErrorCode.UNSUPPORTED_VERSION,
-                    "broker " + broker + " has to be upgraded before it can check the conditions of this change"));
-        }
         boolean isRead = method == ApiMethod.FETCH || method == ApiMethod.RECEIVE;
         JsonRequest request = new JsonRequest(method, isRead ? withinQuota(params, client.maxReadBytes()) : params);
         if (client.requestBytes() > ALWAYS_FITS_BYTES
@@ -181,24 +173,6 @@ public record Brokers(
         return maxBytes < Integer.MAX_VALUE && params.int32("maxBytes", 0, Integer.MAX_VALUE, maxBytes) >= maxBytes
                 ? params.with("maxBytes", (long) maxBytes)
                 : params;
-    }
-
-    /** The previous release ignores these fields, and would change too much. A topic id that is still right needs no other check. */
-    private boolean hasCondition(ApiMethod method, JsonObject params) {
-        return switch (method) {
-            case ABORT_TRANSACTION -> params.has("startMs");
-            case PRODUCE ->
-                params.list("partitions", one -> one.has("producerId")).contains(true);
-            case ALTER_OFFSETS, DELETE_RECORDS ->
-                params.list("partitions", one -> one.has("oldOffset") || one.has("before") || hasOldId(one))
-                        .contains(true);
-            default -> false;
-        };
-    }
-
-    private boolean hasOldId(JsonObject element) {
-        Optional<String> id = metadata.image().topic(element.string("topic")).map(TopicImage::topicId);
-        return element.has("topicId") && !id.equals(Optional.of(element.string("topicId")));
     }
 
     private CompletableFuture<JsonObject> askSelf(Client client, ApiMethod method, JsonObject params) {

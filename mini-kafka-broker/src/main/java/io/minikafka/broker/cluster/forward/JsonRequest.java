@@ -36,15 +36,6 @@ record JsonRequest(ApiMethod method, JsonObject params) implements ApiRequest<Js
 
     @Override
     public void writeFields(JsonGenerator out) throws IOException {
-        JsonObject explicit = switch (method) { // those of the previous release are unsafe
-            case PRODUCE -> orDefault(params, "acks", "all");
-            case FETCH -> orDefault(orDefault(params, "isolationLevel", "read_committed"), "skipUntestable", false);
-            default -> params;
-        };
-        explicit.with(FORWARDED, true).writeFields(out);
-    }
-
-    private static JsonObject orDefault(JsonObject given, String name, Object value) {
-        return given.has(name) ? given : given.with(name, value);
+        params.with(FORWARDED, true).writeFields(out);
     }
 }

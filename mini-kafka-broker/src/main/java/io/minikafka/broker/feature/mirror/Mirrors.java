@@ -88,7 +88,6 @@ final class Mirrors implements AutoCloseable {
         }
         return cluster.metadata()
                 .check(image -> creation(mirror, ""))
-                .thenCompose(possible -> cluster.metadata().useFormat(ClientRegex.format(mirror.topicPattern)))
                 .thenComposeAsync(
                         possible -> SourceCheck.of(parts, mirror, clusterId).handle(Mirrors::aboutSource),
                         cluster.loop())

@@ -1,6 +1,5 @@
 package io.minikafka.broker.feature.schema;
 
-import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.storage.DataFolder;
@@ -8,7 +7,6 @@ import io.minikafka.broker.storage.FolderOrigin;
 import io.netty.util.concurrent.EventExecutor;
 import java.time.Duration;
 import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** What the registry learns from the data directory and the metadata of a running broker. */
@@ -42,11 +40,6 @@ record BrokerAsHost(DataFolder folder, MetadataStore metadata, EventExecutor tim
                 && metadata.image().topics().values().stream()
                         .anyMatch(topic -> topic.createdMs()
                                 < sinceMs - (topic.name().equals(TopicNames.SCHEMAS) ? 0 : BOOTSTRAP_MS));
-    }
-
-    @Override
-    public CompletableFuture<Void> usePolicies() {
-        return metadata.useFormat(MetadataFormat.PATTERNS_AND_POLICIES);
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.minikafka.broker.feature.schema;
 
 import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
 
 /** What the registry has to know of its broker and its cluster. Any thread may ask. */
 interface SchemaHost {
@@ -16,7 +15,4 @@ interface SchemaHost {
 
     /** Whether records may come from another cluster, and so have the ids of another registry. */
     boolean hasMirror();
-
-    /** Completes when the cluster admits no broker that would ignore a compatibility policy. */
-    CompletableFuture<Void> usePolicies();
 }

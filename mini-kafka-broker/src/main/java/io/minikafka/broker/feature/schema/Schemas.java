@@ -17,7 +17,6 @@ import io.minikafka.common.api.SchemaRequest;
 import io.minikafka.common.api.SchemaValidity;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
-import io.minikafka.common.formats.CompatibilityPolicy;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.schema.Schema;
 import io.minikafka.common.schema.SchemaOption;
@@ -198,12 +197,7 @@ public final class Schemas {
     }
 
     public CompletableFuture<SubjectSettings> alter(Access access, AlterSubjects.Request request) {
-        if (request.settings.policy.orElse(null) != CompatibilityPolicy.LENIENT) {
-            return change(access, request.subject, rules -> rules.alter(request));
-        }
-        return change(access, request.subject, rules -> Change.none(rules.alter(request)))
-                .thenCompose(permitted -> host.usePolicies())
-                .thenCompose(stored -> change(access, request.subject, rules -> rules.alter(request)));
+        return change(access, request.subject, rules -> rules.alter(request));
     }
 
     public CompletableFuture<ChangeSchemas.Result> takeSteps(Access access, ChangeSchemas.Request request) {

@@ -2,7 +2,6 @@ package io.minikafka.broker.group.model;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
-import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.regex.Matcher;
@@ -24,7 +23,6 @@ public final class ClientRegex {
               (?<nothing> \\(\\?[a-zA-Z-]*\\) ) | \\\\Q(?<quoted>.*?)(?:\\\\E|\\z) | \\{(?:\\d+,)?(?<count>\\d{1,4}),?}
             | \\((?:\\?P?<\\w+>|\\?[a-zA-Z-]*:)? | (?<set> \\[\\^?(?:](?:-%1$s)?)?(?:\\[:\\^?\\w+:]|%2$s|%1$s(?:-%1$s)?)*+]? | %2$s | \\. ) | %1$s | .
             """.formatted(CHAR, SET), java.util.regex.Pattern.COMMENTS | java.util.regex.Pattern.DOTALL);
-    private static final java.util.regex.Pattern REPEAT = java.util.regex.Pattern.compile("\\{(?:\\d*,)?(\\d{1,4})");
 
     /** The elements of a part with its repeats written out: all, and those on its longest path. */
     private record Cost(int size, int path) {}
@@ -46,17 +44,6 @@ public final class ClientRegex {
         } catch (PatternSyntaxException e) {
             throw refused(text, "is no regular expression of RE2: " + e.getDescription());
         }
-    }
-
-    /** The {@link MetadataFormat} that is needed to store a valid expression. The previous release has lower limits. */
-    public static int format(String text) {
-        long writtenOut = text.length();
-        for (Matcher repeats = REPEAT.matcher(text); writtenOut <= 10_000 && repeats.find(); ) {
-            writtenOut *= Math.max(1, Integer.parseInt(repeats.group(1)));
-        }
-        boolean isSmall =
-                text.length() <= 1000 && writtenOut <= 10_000 && compile(text).programSize() <= 500;
-        return isSmall ? MetadataFormat.FIRST : MetadataFormat.PATTERNS_AND_POLICIES;
     }
 
     /** Reads to the end of the current group. Successive parts add up, and only nested repeats multiply. */

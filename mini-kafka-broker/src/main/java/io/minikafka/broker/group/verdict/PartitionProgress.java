@@ -129,7 +129,7 @@ final class PartitionProgress {
         return end() - before.lastStableOffset;
     }
 
-    /** Like {@link #read}, without transaction markers. A leader of the previous release does not tell them. */
+    /** Like {@link #read}, without transaction markers. */
     long recordsRead() {
         return hasMoved() ? records(lag.lag - before.lag, numbers -> numbers.committed) : 0;
     }

@@ -6,7 +6,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The id of an event, such as {@code 0:41,1:-1@TOPIC_ID@TIME}. Among brokers it has only the offsets, as in the previous release.
+ * The id of an event, such as {@code 0:41,1:-1@TOPIC_ID@TIME}. Among brokers it has only the offsets.
  *
  * @param offsets the last one that was sent of each partition; -1 for none
  * @param topicId of the topic that the offsets belong to

@@ -49,7 +49,6 @@ final class LeaderEvents implements EventSource.Listener {
     void open(HttpCall call, Optional<ClientTls> tls, Duration silence) {
         Map<String, String> headers = new HashMap<>();
         headers.put(StreamRequest.FORWARDED, ClientKey.hostOf(call.channel().remoteAddress()));
-        headers.put(StreamRequest.SKIPS_UNTESTABLE, Boolean.toString(request.skipsUntestable()));
         if (!request.seen().offsets().isEmpty()) {
             headers.put(EventId.HEADER, EventId.NONE.at(request.seen().offsets()));
         }
@@ -68,9 +67,7 @@ final class LeaderEvents implements EventSource.Listener {
         QueryStringEncoder target = new QueryStringEncoder(call.rawPath());
         Map<String, String> query = new HashMap<>();
         call.query().forEach((name, values) -> query.put(name, values.get(0)));
-        query.remove("skipUntestable");
         query.put("partition", partitions.stream().map(String::valueOf).collect(Collectors.joining(",")));
-        query.put("isolation", request.isolation().toString()); // the previous release has another default
         request.from()
                 .timeMs()
                 .ifPresent(ms -> query.put("from", Instant.ofEpochMilli(ms).toString()));

@@ -61,8 +61,8 @@ record StreamRequest(
     /** A header of requests that were forwarded, and are not forwarded again. */
     static final String FORWARDED = "Mini-Kafka-Forwarded";
 
-    /** Stands for {@code skipUntestable} among brokers, because the previous release refuses that parameter. */
-    static final String SKIPS_UNTESTABLE = "Mini-Kafka-Skip-Untestable";
+    /** The previous release forwards {@code skipUntestable} in this header. */
+    private static final String SKIPS_UNTESTABLE = "Mini-Kafka-Skip-Untestable";
 
     /** @throws HttpRefusal that names the parameter, its value and what is allowed */
     static StreamRequest of(HttpCall call) {

@@ -38,7 +38,6 @@ final class DecisionTest {
                 .withReplicas(Collections.nCopies(PARTITIONS, partition));
     }
 
-    /** Of the previous release, which needs a record for each partition. */
     private static BrokerImage broker(int id) {
         return new BrokerImage(
                 id,
@@ -105,7 +104,8 @@ final class DecisionTest {
 
     @Test
     void aBrokerWithManyPartitionsIsFencedWhenItHasLeftTheirIsrs() {
-        List<MetadataEntry> entries = decide(new BrokerGone(1, 1));
+        List<MetadataEntry> entries =
+                controller.decide(image, List.of(new BrokerGone(1, 1)), 0).entries(image.version(), 1);
 
         MetadataImage now = image;
         for (MetadataEntry entry : entries) {
@@ -159,7 +159,7 @@ final class DecisionTest {
         MetadataImage before = new MetadataImage(7, Map.of("t", mixed), image.brokers(), 0, SecurityImage.EMPTY);
 
         List<MetadataEntry> entries =
-                controller.decide(before, List.of(new BrokerGone(1, 1)), 0).entries(before.version());
+                controller.decide(before, List.of(new BrokerGone(1, 1)), 0).entries(before.version(), 1);
 
         assertThat(entries).hasSizeGreaterThan(1);
         assertThat(leaders(entries.get(0).applyTo(before))).containsExactly(2);

@@ -74,13 +74,13 @@ final class FormatInUseTest {
     }
 
     @Test
-    void thePreviousReleaseIsAdmittedUntilTheClusterUsesSomethingNewer() {
-        image = cluster(NEWEST, PREVIOUS);
-        assertThat(change(new MetadataCommand.UseFormat(NEWEST))).isPresent();
+    void aFormatIsUsedOnlyWhenAllBrokersKnowIt() {
+        image = cluster(PREVIOUS + 1, PREVIOUS);
+        assertThat(change(new MetadataCommand.UseFormat(PREVIOUS + 1))).isPresent();
         assertThat(register(2, PREVIOUS)).isEmpty();
-        assertThat(register(2, NEWEST)).isEmpty();
+        assertThat(register(2, PREVIOUS + 1)).isEmpty();
 
-        assertThat(change(new MetadataCommand.UseFormat(NEWEST))).isEmpty();
+        assertThat(change(new MetadataCommand.UseFormat(PREVIOUS + 1))).isEmpty();
 
         assertRefusedWithoutAMark(PREVIOUS);
     }

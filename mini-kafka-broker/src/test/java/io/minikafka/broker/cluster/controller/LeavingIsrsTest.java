@@ -1,6 +1,7 @@
 package io.minikafka.broker.cluster.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.minikafka.broker.cluster.controller.ControllerRequest.BrokerGone;
 import io.minikafka.broker.cluster.controller.ControllerRequest.ChangeMetadata;
@@ -17,7 +18,7 @@ import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.security.SecurityImage;
-import io.minikafka.broker.storage.PreviousRelease;
+import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.testing.Seeds;
 import java.io.ByteArrayInputStream;
@@ -37,7 +38,6 @@ import org.junit.jupiter.api.Test;
 /** One record takes a broker out of all ISRs. */
 final class LeavingIsrsTest {
     private static final int NEWEST = MetadataFormat.NEWEST;
-    private static final int PREVIOUS = PreviousRelease.METADATA_FORMAT;
     private static final ControllerRequest GONE = new BrokerGone(1, 1);
 
     private static MetadataImage cluster(List<TopicImage> topics, int... formats) {
@@ -47,7 +47,7 @@ final class LeavingIsrsTest {
         for (int id = 1; id <= formats.length; id++) {
             brokers.put(id, new BrokerImage(id, "folder", 1, "host", 9092, "", formats[id - 1], State.ACTIVE, false));
         }
-        return new MetadataImage(7, byName, brokers, 0, SecurityImage.EMPTY).withFormat(PREVIOUS);
+        return new MetadataImage(7, byName, brokers, 0, SecurityImage.EMPTY).withFormat(NEWEST);
     }
 
     private static TopicImage topic(String name, int partitions, IntFunction<List<Integer>> replicas) {
@@ -97,27 +97,11 @@ final class LeavingIsrsTest {
 
         assertThat(entries).hasSize(1);
         assertThat(json(entries.get(0))).hasSizeLessThan(12_000);
-        assertThat(entries.get(0).changes()).startsWith(new MetadataChange.PutFormat(MetadataFormat.LEAVE_ISRS));
         MetadataImage after = applied(before, entries);
         assertThat(after.brokers().get(1).state()).isEqualTo(State.FENCED);
         assertThat(after.topics().values().stream().flatMap(topic -> topic.replicas().stream()))
                 .allMatch(partition ->
                         partition.leader() != 1 && Set.copyOf(partition.isr()).equals(Set.of(2, 3)));
-    }
-
-    @Test
-    void theWayBackStaysOpenDuringAnUpgradeAfterACleanStopAndInASmallCluster() {
-        ControllerRequest stops = new Heartbeat(1, 1, 7, true, Set.of(), Map.of());
-
-        assertThat(List.of(
-                        decide(cluster(spread(21), NEWEST, NEWEST, PREVIOUS), List.of(GONE)),
-                        decide(cluster(spread(21), PREVIOUS, NEWEST, NEWEST), List.of(GONE)),
-                        decide(cluster(spread(21), NEWEST, NEWEST, NEWEST), List.of(stops)),
-                        decide(cluster(spread(20), NEWEST, NEWEST, NEWEST), List.of(GONE))))
-                .allSatisfy(decision -> assertThat(decision.changes())
-                        .isNotEmpty()
-                        .noneMatch(
-                                change -> change instanceof LeaveIsrs || change instanceof MetadataChange.PutFormat));
     }
 
     @Test
@@ -137,27 +121,32 @@ final class LeavingIsrsTest {
     }
 
     @Test
-    void theRecordChangesWhatRecordsForEachPartitionWould() {
+    void theRecordChangesWhatTheControllerHasDecided() {
         List<MetadataChange> seen = new ArrayList<>();
         Seeds.range(200).forEach(seed -> {
             Random random = new Random(seed);
             List<TopicImage> topics = IntStream.range(0, 3)
                     .mapToObj(i -> topic("t" + i, 8, at -> someBrokers(random)))
                     .toList();
-            MetadataImage old = cluster(topics, NEWEST, NEWEST, NEWEST, NEWEST);
-            MetadataImage compact = old.withFormat(MetadataFormat.LEAVE_ISRS);
+            MetadataImage image = cluster(topics, NEWEST, NEWEST, NEWEST, NEWEST);
             for (int step = 0; step < 6; step++) {
-                List<ControllerRequest> requests = IntStream.range(0, 1 + random.nextInt(3))
-                        .mapToObj(i -> someRequest(random))
-                        .toList();
-                Decision decision = decide(compact, requests);
+                Draft draft = new Draft(image, 0);
+                Controller controller = new Controller(1000, ElectionConfig.DEFAULT);
+                for (int requests = 1 + random.nextInt(3); requests > 0; requests--) {
+                    catchThrowableOfType(
+                            BrokerException.class, () -> someRequest(random).decide(controller, draft));
+                }
+                draft.electLeaders();
+                Decision decision = new Decision(draft.changes(), List.of(), 0);
                 seen.addAll(decision.changes());
 
-                old = applied(old, decide(old, requests).entries(old.version()));
-                compact = applied(compact, decision.entries(compact.version(), 1 + random.nextInt(20)));
+                image = applied(image, decision.entries(image.version(), 1 + random.nextInt(20)));
 
-                assertThat(compact.topics()).isEqualTo(old.topics());
-                assertThat(compact.brokers()).isEqualTo(old.brokers());
+                MetadataImage after = image;
+                draft.forEachPartition((id, decided) -> assertThat(
+                                after.existing(id.topic()).replicas().get(id.partition()))
+                        .isEqualTo(decided));
+                assertThat(image.brokers()).isEqualTo(draft.brokers());
             }
         });
         assertThat(seen).hasAtLeastOneElementOfType(LeaveIsrs.class);

@@ -70,7 +70,7 @@ final class UncleanElectionTest {
         "reported as incomplete, folder 1, 1, 13, true, true",
         "new directory, other, 1, 13, false, true",
         "old copy, folder 1, 0, 13, false, true",
-        "previous release, folder 1, 1, 12, false, true"
+        "earlier release, folder 1, 1, 12, false, true"
     })
     void theLongestLogLeadsAndLacksNothingOnlyAfterAPowerCutWithSyncedCommits(
             String cause, String folder, long previousEpoch, int lastFormat, boolean isReported, boolean isLossy) {

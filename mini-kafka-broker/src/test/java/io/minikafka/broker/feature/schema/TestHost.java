@@ -12,11 +12,6 @@ final class TestHost implements SchemaHost {
     CompletableFuture<Void> policies = CompletableFuture.completedFuture(null);
 
     @Override
-    public CompletableFuture<Void> usePolicies() {
-        return policies;
-    }
-
-    @Override
     public long nowMs() {
         return nowMs;
     }

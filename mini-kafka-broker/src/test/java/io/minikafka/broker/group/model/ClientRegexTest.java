@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.testing.Seeds;
 import java.util.List;
@@ -48,14 +47,6 @@ final class ClientRegexTest {
         new Thread(null, matches, "regex", 1000 << 10).start();
 
         assertThat(matches.get()).isTrue();
-    }
-
-    @Test
-    void onlyWhatThePreviousReleaseRefusesNeedsTheNewFormat() {
-        assertThat(List.of("", "orders-.*", "a{1,200}", "a".repeat(498)))
-                .allMatch(regex -> ClientRegex.format(regex) == MetadataFormat.FIRST);
-        assertThat(List.of("a{1,64}b{1,64}", "a".repeat(499), "[" + "a".repeat(999) + "]"))
-                .allMatch(regex -> ClientRegex.format(regex) == MetadataFormat.PATTERNS_AND_POLICIES);
     }
 
     static Stream<String> exploding() {

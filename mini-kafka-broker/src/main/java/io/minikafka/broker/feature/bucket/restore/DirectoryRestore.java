@@ -17,7 +17,6 @@ import io.minikafka.broker.metadata.StandaloneImage;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.FileSystem;
-import io.minikafka.broker.storage.FolderFeature;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.error.BrokerException;
@@ -91,7 +90,7 @@ final class DirectoryRestore {
             if (hasData()) {
                 throw new IOException("a broker has started on " + config.dataDir() + " meanwhile");
             }
-            folder.require(FolderFeature.RESTORE);
+            folder.excludeOlderReleases();
             if (options.has(Flag.TAKE_OVER)) {
                 takeOver(folder, plan, newest, any -> {});
             } else {
@@ -120,7 +119,7 @@ final class DirectoryRestore {
         }
         guard.accept(TakeOver.idOf(bucket, newest));
         RestorePlan plan = planUpTo(newest);
-        folder.require(FolderFeature.RESTORE);
+        folder.excludeOlderReleases();
         takeOver(folder, plan, newest, guard);
     }
 

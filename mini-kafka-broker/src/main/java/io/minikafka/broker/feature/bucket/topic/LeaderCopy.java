@@ -45,9 +45,6 @@ final class LeaderCopy {
 
     /** What a run asks of the leaders. See {@link SavedCoordinators#committedEpochs}. */
     record Terms(String runId, boolean acceptsLoss, Map<Long, Integer> committedEpochs) {
-        /** The previous release names no epochs. */
-        private static final int ANY_EPOCH = -1;
-
         static Terms read(JsonObject in) {
             return new Terms(
                     in.string("runId"),
@@ -55,15 +52,14 @@ final class LeaderCopy {
                     in
                             .list(
                                     "committed",
-                                    one -> Map.entry(
-                                            one.int64("producerId"), one.int32("epoch", 0, Short.MAX_VALUE, ANY_EPOCH)))
+                                    one -> Map.entry(one.int64("producerId"), one.int32("epoch", 0, Short.MAX_VALUE)))
                             .stream()
                             .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
         }
 
         boolean commits(long producerId, int epoch) {
             Integer committed = committedEpochs.get(producerId);
-            return committed != null && (committed == epoch || committed == ANY_EPOCH);
+            return committed != null && committed == epoch;
         }
 
         JsonObject toJson() {

@@ -52,12 +52,11 @@ final class QueueHistory {
         Place old = Objects.requireNonNullElse(before.get(key), new Place(now.endOffset, now.markers, 0, timeMs));
         long processed = one.count(QueueCount.PROCESSED);
         long ready = one.count(QueueCount.READY);
-        boolean isCounted = !now.lagUnknown && processed >= 0 && old.processed >= 0;
-        long stillSinceMs = isCounted && processed == old.processed && ready > 0 ? old.stillSinceMs : timeMs;
+        long stillSinceMs = !now.lagUnknown && processed == old.processed && ready > 0 ? old.stillSinceMs : timeMs;
         Place place = new Place(now.endOffset, now.markers, processed, stillSinceMs);
         kept.put(key, now.lagUnknown ? before.get(key) : place);
         double added = (double) Math.max(0, now.endOffset - old.end - Math.max(0, now.markers - old.markers));
-        double read = isCounted ? (double) Math.max(0, processed - old.processed) : Double.NaN;
+        double read = now.lagUnknown ? Double.NaN : (double) Math.max(0, processed - old.processed);
         double written = now.lagUnknown ? Double.NaN : added;
         Lag lag = new Lag(now.lag, read, written, Optional.empty(), Optional.empty(), now.lagUnknown);
         Optional<String> trouble = one.deadLetterError

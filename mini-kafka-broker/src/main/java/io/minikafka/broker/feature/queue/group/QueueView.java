@@ -59,8 +59,7 @@ record QueueView(
                     .mapToLong(count -> counts.getOrDefault(count, 0L))
                     .sum();
             counts.put(QueueCount.READY, Math.max(0, lag - notReady));
-            boolean isCounted = known.counts().isEmpty() || counts.containsKey(QueueCount.PROCESSED);
-            counts.put(QueueCount.PROCESSED, isCounted ? processed : -1); // the previous release does not report it
+            counts.put(QueueCount.PROCESSED, processed);
             OptionalLong oldestMs = isKnown && lag > 0 && behind.lagMs.isPresent()
                     ? OptionalLong.of(behind.lagMs.get())
                     : OptionalLong.empty();

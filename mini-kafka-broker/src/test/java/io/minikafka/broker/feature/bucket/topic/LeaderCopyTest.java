@@ -3,8 +3,6 @@ package io.minikafka.broker.feature.bucket.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.feature.bucket.topic.LeaderCopy.Terms;
-import io.minikafka.common.rpc.JsonObject;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -16,14 +14,5 @@ final class LeaderCopyTest {
         assertThat(terms.commits(7, 3)).isTrue();
         assertThat(terms.commits(7, 4)).as("the producer's next transaction").isFalse();
         assertThat(terms.commits(8, 3)).isFalse();
-    }
-
-    @Test
-    void thePreviousReleaseNamesOnlyProducerIds() {
-        Terms terms = Terms.read(JsonObject.EMPTY
-                .with("runId", "run")
-                .with("committed", List.of(JsonObject.EMPTY.with("producerId", 7L))));
-
-        assertThat(terms.commits(7, 3)).isTrue();
     }
 }

@@ -410,9 +410,6 @@ final class QueueStoreTest {
                 .containsExactly(13L, 4L, 9L);
         assertThat(partition.limits).singleElement().hasToString("a.limit (offset 40)");
         assertThat(partition.deadLetterError).contains("too large");
-        assertThat(partition.count(QueueCount.PROCESSED))
-                .as("a leader of the previous release does not report it")
-                .isEqualTo(-1);
         load(0);
         assertThat(described().partitions.get(0).count(QueueCount.HELD)).isZero();
     }
