@@ -16,13 +16,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 
-/** Compares a password with the stored one by logging in, because the broker gives out no hashes. SCRAM does not send the password. */
+/** Compares a password with the stored one by logging in, because the broker gives out no hashes. */
 final class PasswordCheck {
     private static final String JAAS = "sasl.jaas.config";
+    private static final String PLAIN = "PLAIN";
 
     private final Map<String, String> ownSettings;
 
@@ -45,23 +45,28 @@ final class PasswordCheck {
                         .isPresent();
     }
 
-    /** Empty if the listener offers none of the user's mechanisms. */
-    Optional<Boolean> matches(DescribeUsers.User user, Secret password) {
-        for (DescribeUsers.Credential credential : user.credentials) {
-            try (Admin client = new MiniKafkaAdmin(settings(user.name, password, credential.mechanism))) {
+    /** False also if no login can tell. PLAIN sends the password, so it is used only if this command's own login does. */
+    boolean matches(DescribeUsers.User user, Secret password) {
+        List<String> mechanisms = new ArrayList<>();
+        user.credentials.forEach(credential -> mechanisms.add(credential.mechanism));
+        if (PLAIN.equalsIgnoreCase(ownSettings.get("sasl.mechanism"))) {
+            mechanisms.add(PLAIN);
+        }
+        for (String mechanism : mechanisms) {
+            try (Admin client = new MiniKafkaAdmin(settings(user.name, password, mechanism))) {
                 client.rpc("apiVersions", "{}").join();
-                return Optional.of(true);
+                return true;
             } catch (CompletionException e) {
                 ErrorCode code = BrokerException.of(e).code();
                 if (code == ErrorCode.SASL_AUTHENTICATION_FAILED) {
-                    return Optional.of(false);
+                    return false;
                 }
                 if (code != ErrorCode.UNSUPPORTED_SASL_MECHANISM && code != ErrorCode.ILLEGAL_SASL_STATE) {
                     throw Failures.of(e);
                 }
             }
         }
-        return Optional.empty();
+        return false;
     }
 
     private Map<String, String> settings(String user, Secret password, String mechanism) {

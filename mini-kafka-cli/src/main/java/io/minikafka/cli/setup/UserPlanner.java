@@ -137,13 +137,13 @@ final class UserPlanner {
             return;
         }
         Secret password = wanted.password().get();
-        boolean isOverridden = configured.stream().anyMatch(other -> other.name.equals(user.name));
-        Optional<Boolean> matches = isOverridden ? Optional.empty() : passwords.matches(user, password);
-        if (matches.isEmpty()) {
-            plan.warn(
-                    "the password of " + user.name
-                            + " stays as it is, because no SCRAM login can compare it here; mini-kafka users passwd changes it");
-        } else if (!matches.get()) {
+        if (configured.stream().anyMatch(other -> other.name.equals(user.name))) {
+            plan.refuse(
+                    wanted.line(),
+                    "user " + user.name
+                            + " is also a listener user, whose password only the broker's settings can change;"
+                            + " remove the user from those settings, or the password from this file");
+        } else if (!passwords.matches(user, password)) {
             Change change = Change.update(
                             KIND,
                             user.name,

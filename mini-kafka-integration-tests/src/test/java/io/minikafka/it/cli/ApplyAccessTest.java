@@ -29,15 +29,21 @@ final class ApplyAccessTest {
     private Broker broker;
     private Path secret;
     private String file;
+    private String loginSettings = "";
 
-    @BeforeEach
-    void applyAUserWithAcls() throws IOException {
-        broker = TestBroker.start(
-                folder.resolve("data"),
+    private void start(String... more) throws IOException {
+        List<String> settings = new ArrayList<>(List.of(
                 "offsets.topic.num.partitions=1",
                 "authentication=required",
                 "authorization=acl",
-                "admin.password=" + PASSWORD);
+                "admin.password=" + PASSWORD));
+        settings.addAll(List.of(more));
+        broker = TestBroker.start(folder.resolve("data"), settings.toArray(new String[0]));
+    }
+
+    @BeforeEach
+    void applyAUserWithAcls() throws IOException {
+        start();
         secret = Files.writeString(folder.resolve("secret"), PASSWORD + "\n");
         file = """
                 users:
@@ -58,7 +64,8 @@ final class ApplyAccessTest {
     }
 
     private Ran as(String user, String input, String... args) throws IOException {
-        Path login = Files.writeString(folder.resolve("login"), "user=" + user + "\npassword=" + PASSWORD);
+        Path login =
+                Files.writeString(folder.resolve("login"), loginSettings + "user=" + user + "\npassword=" + PASSWORD);
         List<String> all = new ArrayList<>(List.of(args));
         all.addAll(List.of("--command-config", login.toString(), "--bootstrap-server", TestBroker.addressOf(broker)));
         return ApplyRuns.withoutCluster(CliTestBase.run(input, Terminals.NONE, all.toArray(new String[0])));
@@ -78,6 +85,37 @@ final class ApplyAccessTest {
         String exported = ok(as("admin", "", "export")).out();
         assertThat(exported).contains("ann:", "allow: [describe-configs, read]").doesNotContain("password");
         ok(as("admin", exported, "apply", "-", "--prune", "--dry-run"));
+    }
+
+    @Test
+    void aPasswordIsChangedOnAListenerWithoutScram() throws IOException {
+        broker.close();
+        start("sasl.enabled.mechanisms=PLAIN");
+        loginSettings = "security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\n";
+        ok(as("admin", file, "apply", "-", "--dry-run"));
+        ok(as("ann", "", "topics", "list"));
+        Files.writeString(secret, "a password after the leak");
+
+        Ran ran = ok(as("admin", file, "apply", "-", "--yes"));
+
+        assertThat(ran.out()).contains("password: (new)");
+        assertThat(as("ann", "", "topics", "list").status()).isNotZero();
+        ok(as("admin", file, "apply", "-", "--dry-run"));
+    }
+
+    @Test
+    void aPasswordThatTheSettingsOfAListenerOverrideIsRefused() throws IOException {
+        broker.close();
+        start(
+                "listeners=SASL_PLAINTEXT://127.0.0.1:0",
+                "inter.broker.listener.name=SASL_PLAINTEXT",
+                "listener.name.sasl_plaintext.user.ann=" + PASSWORD);
+        Files.writeString(secret, "a password after the leak");
+
+        Ran ran = as("admin", file, "apply", "-", "--yes");
+
+        assertThat(ran.err()).contains(":2: user ann is also a listener user");
+        assertThat(ran.status()).isEqualTo(2);
     }
 
     @Test
