@@ -14,6 +14,7 @@ import static io.minikafka.broker.request.WhenServed.BEFORE_LOGIN;
 import static io.minikafka.broker.request.WhenServed.LOGGED_IN;
 
 import io.minikafka.broker.connection.ListenerScope;
+import io.minikafka.broker.request.Offload;
 import io.minikafka.broker.request.RequestKind;
 import io.minikafka.broker.request.Throttling;
 import io.minikafka.broker.request.WhenServed;
@@ -183,5 +184,20 @@ public enum KafkaApi {
     /** The method's name in statistics: that of the JSON-RPC method that does the same, if there is one. */
     String methodName() {
         return Character.toLowerCase(spec.name().charAt(0)) + spec.name().substring(1);
+    }
+
+    /** What all lists of a request may have. Kafka's admin client names all groups in one. */
+    int maxElements() {
+        return switch (this) {
+            case FIND_COORDINATOR,
+                    OFFSET_FETCH,
+                    DESCRIBE_GROUPS,
+                    DELETE_GROUPS,
+                    CONSUMER_GROUP_DESCRIBE,
+                    SHARE_GROUP_DESCRIBE,
+                    STREAMS_GROUP_DESCRIBE,
+                    DESCRIBE_SHARE_GROUP_OFFSETS -> Offload.MAX_GROUPS;
+            default -> Offload.MAX_ELEMENTS;
+        };
     }
 }

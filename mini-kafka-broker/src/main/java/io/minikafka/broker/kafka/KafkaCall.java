@@ -98,7 +98,7 @@ public final class KafkaCall<R> implements Responder<R> {
 
     private static <Q> Q read(ApiHandler<Q, ?> handler, RequestHead head, ByteBuf frame) {
         try {
-            return handler.reader().read(new WireReader(frame), head.version());
+            return handler.reader().read(new WireReader(frame, handler.api().maxElements()), head.version());
         } catch (MalformedMessageException e) {
             throw new BrokerException(ErrorCode.KAFKA_INVALID_REQUEST, e.getMessage(), e);
         }

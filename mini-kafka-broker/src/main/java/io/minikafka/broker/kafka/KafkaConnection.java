@@ -181,7 +181,8 @@ public final class KafkaConnection implements FrameService<ByteBuf> {
     /** Has another thread read the request. */
     private <Q, R> void serveLarge(ApiHandler<Q, R> handler, RequestHead head, AnswerQueue.Turn turn, ByteBuf frame) {
         int leastBytes = handler.api().kind == RequestKind.LISTING ? LISTING_BYTES : 0;
-        dispatcher().offload().read(client, Math.max(frame.readableBytes(), leastBytes), () -> {
+        int bytes = Math.max(frame.readableBytes(), leastBytes);
+        dispatcher().offload().read(client, bytes, handler.api().maxElements(), () -> {
             if (!client.isOpen() && !outlivesSender(frame)) {
                 return () -> {
                     frame.release();

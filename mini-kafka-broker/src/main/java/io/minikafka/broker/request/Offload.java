@@ -36,7 +36,12 @@ public final class Offload {
     /** What an element, its error and its part of the response take in the heap. */
     private static final int HEAP_BYTES_PER_ELEMENT = 300;
 
-    private static final int MAX_ELEMENTS = 25_000;
+    /** What all lists of an ordinary request may have. */
+    public static final int MAX_ELEMENTS = 25_000;
+
+    /** The same for one that may name all groups. With the default budgets, that is more than a broker keeps of idle ones. */
+    public static final int MAX_GROUPS =
+            Math.clamp(HeapBudgets.LARGE_REQUESTS.bytes() / HEAP_BYTES_PER_ELEMENT, MAX_ELEMENTS, Integer.MAX_VALUE);
 
     private final OffloadQueue worker;
     private final LargeResponses largeResponses;
@@ -172,9 +177,9 @@ public final class Offload {
      * @param bytes as it came
      * @param reading does not throw: what is wrong with a request is answered by what it returns
      */
-    public void read(Client client, int bytes, Supplier<Runnable> reading) {
+    public void read(Client client, int bytes, int maxElements, Supplier<Runnable> reading) {
         // The clients of another broker have waited there. Waiting here, too, two brokers could wait for each other.
-        long heapBytes = client.isBroker() ? 0 : heapBytesOf(bytes);
+        long heapBytes = client.isBroker() ? 0 : heapBytesOf(bytes, maxElements);
         client.loopShare().readCost().expectJson(bytes);
         client.inFlight().beginRequest();
         AtomicLong startNanos = new AtomicLong();
@@ -202,8 +207,8 @@ public final class Offload {
                 }));
     }
 
-    private static long heapBytesOf(int bytes) {
-        long elements = Math.min(bytes / BYTES_PER_ELEMENT, MAX_ELEMENTS);
+    private static long heapBytesOf(int bytes, int maxElements) {
+        long elements = Math.min(bytes / BYTES_PER_ELEMENT, maxElements);
         return WaitingRequests.heapBytesOf(bytes) + elements * HEAP_BYTES_PER_ELEMENT;
     }
 }

@@ -7,6 +7,7 @@ import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.Forwarding;
 import io.minikafka.broker.request.MethodPolicy;
+import io.minikafka.broker.request.Offload;
 import io.minikafka.broker.request.Responder;
 import io.minikafka.broker.request.WhenServed;
 import io.minikafka.common.api.ApiMessage;
@@ -89,7 +90,7 @@ public record JsonRpc(Dispatcher dispatcher) {
      * @param served runs behind it, on the event loop
      */
     public void serveLarge(Client client, int bytes, Incoming incoming, Outgoing outgoing, Runnable served) {
-        dispatcher.offload().read(client, bytes, () -> {
+        dispatcher.offload().read(client, bytes, Offload.MAX_ELEMENTS, () -> {
             Runnable request = read(client, incoming, outgoing);
             return () -> {
                 try {

@@ -139,7 +139,7 @@ final class ListingLimiterTest {
         ask(10);
         Asking large = newClient(TestPeer::of);
 
-        dispatcher.offload().read(large.client, 100_000, () -> large::ask);
+        dispatcher.offload().read(large.client, 100_000, Offload.MAX_ELEMENTS, () -> large::ask);
 
         assertThat(served).hasSize(3);
     }

@@ -125,7 +125,7 @@ final class OffloadTest {
         List<CompletableFuture<String>> served = new ArrayList<>();
         for (int i = 0; i < 3; i++) { // each from a client of its own
             OffloadTest other = new OffloadTest();
-            offload.read(other.client, large, () -> () -> {
+            offload.read(other.client, large, Offload.MAX_ELEMENTS, () -> () -> {
                 served.add(new CompletableFuture<>());
                 other.<String>exchange().replyWith(served.get(served.size() - 1));
             });
@@ -146,11 +146,11 @@ final class OffloadTest {
     void aLargeRequestOfAnotherBrokerIsReadAtOnce() {
         int large = (int) (Runtime.getRuntime().maxMemory() / 50);
         OffloadTest other = new OffloadTest();
-        offload.read(other.client, large, () -> other::exchange);
+        offload.read(other.client, large, Offload.MAX_ELEMENTS, () -> other::exchange);
         worker.remove().run(); // is not answered, and keeps the room
         client.named(ClientName.of(Optional.of(ClientName.BROKER), Optional.empty()));
 
-        offload.read(client, large, () -> () -> answers.add("read"));
+        offload.read(client, large, Offload.MAX_ELEMENTS, () -> () -> answers.add("read"));
         worker.remove().run();
 
         assertThat(answers).containsExactly("read");
