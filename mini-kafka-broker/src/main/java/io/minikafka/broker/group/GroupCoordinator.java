@@ -66,8 +66,8 @@ public final class GroupCoordinator {
     private final GroupMemory memory;
     private volatile MatchedTopics topics = MatchedTopics.NONE; // written by the owner
     private final OutdatedGroups outdated;
-    private final IdleGroups idle = new IdleGroups();
     private volatile LeaderLag leaders = LeaderLag.NONE; // set before clients are served
+    private final IdleGroups idle = new IdleGroups(() -> topics, logs -> leaders.complete(logs));
     private List<GroupKind<?>> kinds = List.of(); // set before the load
 
     private volatile boolean ready; // whether each shard has had its first attempt to load, until the close

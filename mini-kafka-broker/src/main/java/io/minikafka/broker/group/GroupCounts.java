@@ -52,7 +52,9 @@ final class GroupCounts {
             }
             next.places.put(now.partition, old);
             next.lags.merge(
-                    now.partition.topic(), GroupObservation.Lag.of(now, read, written), GroupObservation.Lag::plus);
+                    now.partition.topic(),
+                    GroupObservation.Lag.of(activity, now, read, written),
+                    GroupObservation.Lag::plus);
         }
         double read = next.lags.values().stream()
                 .mapToDouble(GroupObservation.Lag::read)

@@ -134,7 +134,8 @@ final class GroupLoader {
                 in.string("metadata", ""),
                 commitTimeMs,
                 in.has("origin") ? in.oneOf("origin", OffsetOrigin.class) : OffsetOrigin.UNKNOWN,
-                in.int32("firstPartitions", 0, Integer.MAX_VALUE, 0));
+                in.int32("firstPartitions", 0, Integer.MAX_VALUE, 0),
+                in.bool("left", false));
     }
 
     /** The id of the topic that had the name at that time, as far as is known. -1 is before every known time. */

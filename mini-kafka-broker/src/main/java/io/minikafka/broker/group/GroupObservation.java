@@ -1,5 +1,6 @@
 package io.minikafka.broker.group;
 
+import io.minikafka.broker.group.verdict.GroupActivity;
 import io.minikafka.common.api.PartitionLag;
 import java.util.Collections;
 import java.util.Map;
@@ -27,7 +28,8 @@ public record GroupObservation(
      * @param records the sum of all partitions
      * @param read like {@code written}, the records since the previous sample; NaN if that is not known
      * @param ms the age of the oldest record that is not committed; empty if it is not known
-     * @param afterCommitMs the same without the partitions that have no commit. Their consumer may have begun at the end
+     * @param afterCommitMs the same without the partitions that have no commit. Their consumer may have begun at the end.
+     *     It is empty in a topic that the group has left or abandoned
      * @param isPartial whether the lag of a partition is unknown, so that the others alone are counted
      */
     public record Lag(
@@ -37,8 +39,9 @@ public record GroupObservation(
             Optional<Long> ms,
             Optional<Long> afterCommitMs,
             boolean isPartial) {
-        static Lag of(PartitionLag partition, double read, double written) {
-            Optional<Long> afterCommitMs = partition.lagMs.filter(ms -> partition.committedOffset >= 0);
+        static Lag of(GroupActivity group, PartitionLag partition, double read, double written) {
+            Optional<Long> afterCommitMs =
+                    partition.lagMs.filter(ms -> partition.committedOffset >= 0 && group.isExpectedToRead(partition));
             return new Lag(partition.lag, read, written, partition.lagMs, afterCommitMs, partition.isLagUnknown());
         }
 

@@ -1,6 +1,7 @@
 package io.minikafka.broker.group;
 
 import io.minikafka.broker.group.members.Members;
+import io.minikafka.broker.group.model.CommittedOffset;
 import io.minikafka.broker.group.model.GroupDescription;
 import io.minikafka.broker.group.model.GroupListing;
 import io.minikafka.broker.group.model.GroupState;
@@ -27,6 +28,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /** A group as requests of both protocols, metrics and the console show it. */
 public final class GroupView {
@@ -147,13 +149,23 @@ public final class GroupView {
         Members members = group.members();
         long emptySinceMs = group.journal().metadata().emptySinceMs();
         Map<TopicPartition, Long> commitTimesMs = new HashMap<>();
-        for (TopicPartition partition : group.offsets().all()) {
-            group.offsets()
-                    .of(partition)
-                    .map(commit -> commit.commitTimeMs())
-                    .filter(timeMs -> timeMs > emptySinceMs)
-                    .ifPresent(timeMs -> commitTimesMs.put(partition, timeMs > group.journal().movedMs ? timeMs : 0));
+        Predicate<String> isLeftNow = members.leftTopics();
+        Map<String, Boolean> isLeft = new HashMap<>();
+        Map<String, Boolean> isAbandoned = new HashMap<>();
+        long idleUpToMs = group.context().idleUpToMs();
+        for (TopicPartition partition : group.offsets().partitions()) {
+            CommittedOffset commit = group.offsets().of(partition).orElseThrow();
+            long timeMs = commit.commitTimeMs();
+            if (timeMs > emptySinceMs) {
+                commitTimesMs.put(partition, timeMs > group.journal().movedMs ? timeMs : 0);
+            }
+            String topic = partition.topic();
+            boolean isEmpty = members.size() == 0;
+            isLeft.merge(topic, isEmpty ? commit.isLeft() : isLeftNow.test(topic), Boolean::logicalAnd);
+            isAbandoned.merge(topic, isEmpty && Math.max(timeMs, emptySinceMs) <= idleUpToMs, Boolean::logicalAnd);
         }
+        isLeft.values().removeIf(is -> !is);
+        isAbandoned.values().removeIf(is -> !is);
         Set<String> inUse = new HashSet<>(members.subscribedTopics());
         inUse.addAll(members.describedTopics());
         return new GroupActivity(
@@ -162,6 +174,8 @@ public final class GroupView {
                 members.size() > 0,
                 members.type() == GroupType.CONSUMER,
                 inUse,
+                isLeft.keySet(),
+                isAbandoned.keySet(),
                 commitTimesMs,
                 departures());
     }

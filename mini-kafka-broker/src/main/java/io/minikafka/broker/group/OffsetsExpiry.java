@@ -3,6 +3,9 @@ package io.minikafka.broker.group;
 import io.minikafka.broker.clock.Lifetime;
 import io.minikafka.broker.coordinator.CoordinatorClock;
 import io.minikafka.broker.coordinator.DeadlineTimer;
+import io.minikafka.broker.group.members.Members;
+import io.minikafka.broker.group.model.GroupState;
+import io.minikafka.broker.group.model.GroupType;
 import io.minikafka.broker.group.offsets.GroupOffsets;
 import io.minikafka.broker.group.store.GroupContext;
 import io.minikafka.common.CopyGroup;
@@ -20,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes the expired offsets of groups without members. Checks all groups from time to time, in small steps, so that no
+ * Removes the expired offsets of groups without members, and of topics that the members have left. Checks all groups from time to time, in small steps, so that no
  * heartbeat waits long. On the coordinator's owner only.
  */
 final class OffsetsExpiry {
@@ -69,10 +72,11 @@ final class OffsetsExpiry {
             Optional<String> next = expire(from);
             if (next.isPresent()) {
                 checkAfter(0, next.get());
-            } else if (idle.shards.iterator().next() == this && idle.makeRoom(context)) { // one shard does it for all
-                checkAfter(0, from);
             } else {
                 start();
+                if (idle.shards.iterator().next() == this) { // one shard does it for all
+                    idle.makeRoom(context);
+                }
             }
         } catch (BrokerException e) {
             LOG.warn("expired offsets could not be removed; the next check will: {}", e.getMessage());
@@ -107,10 +111,22 @@ final class OffsetsExpiry {
         }
     }
 
-    private static boolean mayEnd(Group group) {
-        boolean hasPosition = (group.id().endsWith(Redrive.SUFFIX) || CopyGroup.isId(group.id()))
+    private static boolean hasPosition(Group group) {
+        return (group.id().endsWith(Redrive.SUFFIX) || CopyGroup.isId(group.id()))
                 && group.offsets().size() > 0;
-        return group.mayExpire() && !group.isEmptySinceUnknown() && !hasPosition;
+    }
+
+    private static boolean mayEnd(Group group) {
+        return group.mayExpire() && !group.isEmptySinceUnknown() && !hasPosition(group);
+    }
+
+    /** As in Kafka, a classic group loses no offset during a rebalance, when some members may not have subscribed yet. */
+    private boolean mayLoseLeftTopics(Group group) {
+        Members members = group.members();
+        return !context.keepsOffsets()
+                && members.size() > 0
+                && (members.type() != GroupType.CLASSIC || members.state() == GroupState.STABLE)
+                && !hasPosition(group);
     }
 
     void addIdle(List<IdleGroups.Idle> found) {
@@ -133,10 +149,11 @@ final class OffsetsExpiry {
         return true;
     }
 
-    /** Removes expired commits of a group without members. With its last commit the group ends. Returns whether there may be more. */
+    /** Removes expired commits. A group without members ends with its last one. Returns whether there may be more. */
     private boolean expire(Group group) {
         GroupOffsets offsets = group.offsets();
-        if (!mayEnd(group)) {
+        boolean mayEnd = mayEnd(group);
+        if (!mayEnd && !mayLoseLeftTopics(group)) {
             return false;
         }
         if (offsets.renewCopies(STEP) == STEP) {
@@ -148,11 +165,12 @@ final class OffsetsExpiry {
         long lastMs = context.keepsOffsets() && offsets.size() == 0
                 ? context.idleUpToMs()
                 : context.clock().expiredUpToMs(Lifetime.COMMITTED_OFFSETS, context.offsetsRetentionMs());
-        if (group.journal().metadata().emptySinceMs() > lastMs) {
+        if (mayEnd && group.journal().metadata().emptySinceMs() > lastMs) {
             return false;
         }
-        List<TopicPartition> expired = offsets.committedBy(lastMs, STEP);
-        if (expired.size() == offsets.size()) {
+        List<TopicPartition> expired = offsets.committedBy(
+                lastMs, mayEnd ? topic -> true : group.members().leftTopics(), STEP);
+        if (mayEnd && expired.size() == offsets.size()) {
             group.endWithOffsets("has ended: it is empty, and its last " + expired.size() + " offsets have expired");
             return false;
         }

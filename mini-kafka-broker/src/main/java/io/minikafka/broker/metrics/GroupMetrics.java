@@ -31,7 +31,7 @@ public record GroupMetrics(Sampler sampler, IntSupplier unobserved) implements M
         Family committedLagSeconds = meters.gauge(
                 "minikafka.group.committed.lag",
                 "seconds",
-                "Age of the oldest record after a committed offset of the group; absent if the topic has no commit",
+                "Age of the oldest record after a committed offset of the group; absent without a commit, and if the group has left the topic or been idle for seven days",
                 "group",
                 "topic");
         Family verdicts = meters.gauge(

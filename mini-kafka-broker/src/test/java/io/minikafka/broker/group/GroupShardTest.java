@@ -41,7 +41,7 @@ final class GroupShardTest {
                 ImmediateEventExecutor.INSTANCE,
                 memory,
                 () -> "made-up");
-        return new GroupShard(context, List.of(), () -> topics, new IdleGroups());
+        return new GroupShard(context, List.of(), () -> topics, new IdleGroups(() -> topics, LeaderLag.NONE));
     }
 
     private Group group() {

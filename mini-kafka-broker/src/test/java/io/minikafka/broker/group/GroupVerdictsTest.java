@@ -176,6 +176,8 @@ final class GroupVerdictsTest {
                     hasMembers,
                     false,
                     Set.of("orders"),
+                    Set.of(),
+                    Set.of(),
                     repeatsCommits ? Map.of(ORDERS, nowMs) : Map.of(),
                     Departures.in(rebalances, nowMs));
             last = verdicts.judge(group, List.of(lag)).orElseThrow();

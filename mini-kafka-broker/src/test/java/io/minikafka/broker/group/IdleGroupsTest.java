@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.broker.group.model.GroupConfig;
+import io.minikafka.broker.group.model.LogEnds;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.api.OffsetCommit;
 import io.minikafka.common.api.OffsetFetch;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -31,7 +33,11 @@ final class IdleGroupsTest {
                     BrokerConfig.of(Map.of("broker.id", "1")).groups().expiry().retention(), Duration.ofHours(12))));
 
     private void commit(String group) {
-        OffsetCommit.Partition offset = new OffsetCommit.Partition(order(0), Optional.empty(), 5, "");
+        commit(group, 5);
+    }
+
+    private void commit(String group, long position) {
+        OffsetCommit.Partition offset = new OffsetCommit.Partition(order(0), Optional.empty(), position, "");
         assertThat(harness.commit(new OffsetCommit.Request(group, "", -1, List.of(offset))))
                 .containsExactly(Optional.empty());
     }
@@ -75,6 +81,58 @@ final class IdleGroupsTest {
         assertThat(isThere("mailers.redrive")).isTrue();
         assertThat(harness.coordinator.idle().next()).startsWith("day-" + (999 - days.get(0)));
         assertThat(harness.coordinator.idle().ended()).startsWith("day-" + (1000 - days.get(0)));
+    }
+
+    /** The monthly job is the oldest group. The others have read the 100 records of the only partition. */
+    private void commitMonthlyJobAndThrowawayGroups() {
+        harness.recreateTopic("orders", 1);
+        harness.clock.advanceMs(1_000);
+        commit("monthly", 99);
+        harness.clock.advanceMs(1_000);
+        IntStream.range(0, 100).forEach(i -> commit("group-" + i, 100));
+    }
+
+    @Test
+    void groupsWithoutUnreadRecordsGiveWayFirst() {
+        commitMonthlyJobAndThrowawayGroups();
+
+        harness.clock.advanceMs(8 * DAY_MS);
+
+        assertThat(harness.coordinator.memory().keptBytes()).isLessThanOrEqualTo(MEMORY_BYTES / 2);
+        assertThat(isThere("monthly")).isTrue();
+        assertThat(harness.coordinator.idle().next()).isNotEmpty().doesNotContain("monthly");
+    }
+
+    @Test
+    void noGroupGivesWayWhileALeaderDoesNotTellWhatIsUnread() {
+        commitMonthlyJobAndThrowawayGroups();
+        long bytes = harness.coordinator.memory().keptBytes();
+        harness.coordinator.setLeaders(asked -> CompletableFuture.completedFuture(asked.stream()
+                .map(one -> GroupView.partition(one.partition, one.owner, one.committedOffset, LogEnds.UNKNOWN))
+                .toList()));
+
+        harness.clock.advanceMs(10 * DAY_MS);
+        assertThat(harness.coordinator.memory().keptBytes()).isEqualTo(bytes);
+
+        harness.coordinator.setLeaders(LeaderLag.NONE);
+        harness.clock.advanceMs(DAY_MS);
+        assertThat(harness.coordinator.memory().keptBytes()).isLessThanOrEqualTo(MEMORY_BYTES / 2);
+        assertThat(isThere("monthly")).isTrue();
+    }
+
+    @Test
+    void anOffsetOfATopicThatTheMembersHaveLeftStays() {
+        harness.setTopic("refunds", 1);
+        commit(GroupHarness.GROUP);
+        harness.clock.advanceMs(365 * DAY_MS - 60_000);
+        TestMember a = harness.member("a");
+        a.topics = List.of("refunds");
+        a.sessionTimeoutMs = 1_800_000;
+        a.join();
+
+        harness.clock.advanceMs(120_000);
+
+        assertThat(isThere(GroupHarness.GROUP)).isTrue();
     }
 
     @Test

@@ -56,18 +56,46 @@ final class OffsetsExpiryTest {
     }
 
     @Test
-    void offsetsOfAGroupWithMembersNeverExpire() {
+    void offsetsOfASubscribedTopicNeverExpire() {
         TestMember a = harness.member("a");
         a.sessionTimeoutMs = LONG_SESSION_MS;
         a.join();
         harness.commit("a", a.epoch, 5, order(0), order(1));
 
-        for (long passed = 0; passed < MONTH_MS; passed += LONG_SESSION_MS / 2) {
-            harness.clock.advanceMs(LONG_SESSION_MS / 2);
-            a.beat();
-        }
+        stay(a, MONTH_MS);
 
         assertThat(isThere(0, 1)).isTrue();
+    }
+
+    @Test
+    void offsetsOfATopicThatTheMembersHaveLeftExpireByTheTimeOfTheirCommit() {
+        harness.setTopic("refunds", 1);
+        TopicPartition refund = new TopicPartition("refunds", 0);
+        harness.commit("", -1, 5, order(0), order(1), refund);
+        harness.clock.advanceMs(RETENTION_MS / 2);
+        harness.commit("", -1, 5, order(1));
+        TestMember a = harness.member("a");
+        a.topics = List.of("refunds");
+        a.sessionTimeoutMs = LONG_SESSION_MS;
+        a.join();
+
+        stay(a, RETENTION_MS / 2 - LONG_SESSION_MS);
+        assertThat(isThere(0, 1)).isTrue();
+        stay(a, 2 * LONG_SESSION_MS);
+        assertThat(isGone(0)).isTrue();
+        assertThat(isThere(1)).isTrue();
+        stay(a, RETENTION_MS);
+
+        harness.restart();
+        assertThat(isGone(1)).isTrue();
+        assertThat(harness.committed(refund)).isEqualTo(5);
+    }
+
+    private void stay(TestMember member, long ms) {
+        for (long passed = 0; passed < ms; passed += LONG_SESSION_MS / 2) {
+            harness.clock.advanceMs(LONG_SESSION_MS / 2);
+            member.beat();
+        }
     }
 
     @Test

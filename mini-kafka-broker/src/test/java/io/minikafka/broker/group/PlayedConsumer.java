@@ -267,6 +267,8 @@ final class PlayedConsumer {
                 member.isPresent(),
                 client != Client.JAVA_CLASSIC,
                 Set.of("orders"),
+                Set.of(),
+                Set.of(),
                 Map.copyOf(commitTimesMs),
                 Departures.in(history.latest(), nowMs()));
         return verdicts.judge(group, lags).orElseThrow();

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -92,6 +93,16 @@ public interface Members {
     /** Whether a member may read any topic, because the broker cannot read its subscription. */
     default boolean hasUnknownSubscription() {
         return false;
+    }
+
+    /** Passes the topics that no member reads. It passes none if there are no members, or their topics are not known. */
+    default Predicate<String> leftTopics() {
+        if (size() == 0 || hasUnknownSubscription()) {
+            return topic -> false;
+        }
+        Set<String> subscribed = subscribedTopics();
+        Set<String> described = describedTopics();
+        return topic -> !subscribed.contains(topic) && !described.contains(topic);
     }
 
     /**

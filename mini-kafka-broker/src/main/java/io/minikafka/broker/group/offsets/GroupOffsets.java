@@ -31,8 +31,8 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
  * The committed offsets of one group. A commit belongs to a topic id: when the topic has been deleted, nobody sees the
@@ -51,6 +51,7 @@ public final class GroupOffsets {
     private final GroupMemory.Account memory; // also has the charge for the group itself
     private Map<TopicPartition, CommittedOffset> offsets; // changed through writable()
     private Map<Long, PendingOffsets> pending; // by producer id; changed through writablePending()
+    private int markedEpoch = -1; // of the member whose commit has last updated CommittedOffset.isLeft
 
     public GroupOffsets(
             String groupId,
@@ -142,19 +143,16 @@ public final class GroupOffsets {
     }
 
     public Collection<TopicPartition> ofDeletedTopics() {
-        List<TopicPartition> deleted = new ArrayList<>();
-        offsets.forEach((partition, committed) -> {
-            if (!topicExists(partition, committed)) {
-                deleted.add(partition);
-            }
-        });
-        return deleted;
+        return offsets.keySet().stream()
+                .filter(partition -> of(partition).isEmpty())
+                .toList();
     }
 
-    /** At most {@code most} partitions whose commit is of this time or older. */
-    public List<TopicPartition> committedBy(long timeMs, int most) {
+    /** At most {@code most} partitions of these topics whose commit is of this time or older, and which no transaction may change. */
+    public List<TopicPartition> committedBy(long timeMs, Predicate<String> among, int most) {
         return offsets.entrySet().stream()
                 .filter(entry -> entry.getValue().commitTimeMs() <= timeMs)
+                .filter(entry -> among.test(entry.getKey().topic()) && !isPending(entry.getKey()))
                 .map(Map.Entry::getKey)
                 .limit(most)
                 .toList();
@@ -169,18 +167,29 @@ public final class GroupOffsets {
     public int renewCopies(int most) {
         long nowMs = context.clock().ageMillis();
         long oldMs = nowMs - Math.min(context.offsetsRetentionMs(), GroupContext.IDLE_MS) / 10;
-        Map<TopicPartition, CommittedOffset> renewed = offsets.entrySet().stream()
-                .filter(entry -> entry.getValue().commitTimeMs() <= oldMs
-                        && entry.getValue().origin() != OffsetOrigin.LOCAL
-                        && context.config().live().isMirrored(entry.getKey().topic()))
-                .limit(most)
-                .collect(Collectors.toMap(
-                        Map.Entry::getKey, entry -> entry.getValue().at(nowMs)));
-        context.write(renewed.entrySet().stream()
-                .map(entry -> GroupRecords.offset(groupId, entry.getKey(), entry.getValue()))
-                .toList());
-        renewed.forEach((partition, committed) -> writable().put(partition, committed));
-        return renewed.size();
+        return rewrite(
+                most,
+                (topic, old) -> old.commitTimeMs() <= oldMs
+                                && old.origin() != OffsetOrigin.LOCAL
+                                && context.config().live().isMirrored(topic)
+                        ? old.at(nowMs)
+                        : old);
+    }
+
+    /** Stores the commits that {@code change} alters, at most {@code most}, and returns their number. It gets the topic's name. */
+    private int rewrite(int most, BiFunction<String, CommittedOffset, CommittedOffset> change) {
+        Map<TopicPartition, CommittedOffset> changed = new HashMap<>();
+        List<StateRecord> records = new ArrayList<>();
+        offsets.forEach((partition, old) -> {
+            CommittedOffset next = change.apply(partition.topic(), old);
+            if (changed.size() < most && !next.equals(old)) {
+                changed.put(partition, next);
+                records.add(GroupRecords.offset(groupId, partition, next));
+            }
+        });
+        context.write(records);
+        changed.forEach((partition, next) -> writable().put(partition, next));
+        return changed.size();
     }
 
     /**
@@ -205,7 +214,7 @@ public final class GroupOffsets {
      * Commits all offsets that pass the checks, or none if they cannot be written.
      *
      * @param first records that have to be there with the first commit
-     * @param origin is stored only for mirrored topics
+     * @param origin is stored only for mirrored topics. A copy from a mirror or a restore may be older than each growth of its topic
      */
     public OffsetCommit.Result commit(
             OffsetCommit.Request request, Members members, List<StateRecord> first, OffsetOrigin origin) {
@@ -342,6 +351,7 @@ public final class GroupOffsets {
         List<OffsetCommit.Committed> answers = new ArrayList<>();
         List<StateRecord> records = new ArrayList<>();
         Map<TopicPartition, CommittedOffset> accepted = new HashMap<>();
+        FirstPartitions counts = new FirstPartitions(this, topics.get());
         long newBytes = memory.bytes();
         for (OffsetCommit.Partition element : request.partitions) {
             Optional<RpcError> refused = Optional.empty();
@@ -356,7 +366,8 @@ public final class GroupOffsets {
                         element.metadata,
                         now,
                         isMirrored ? origin : OffsetOrigin.UNKNOWN,
-                        firstPartitions(element.partition, members));
+                        origin == OffsetOrigin.SOURCE ? 0 : counts.of(element.partition),
+                        false);
                 CommittedOffset before = accepted.getOrDefault(element.partition, known.get(element.partition));
                 long grown =
                         newBytes + GroupMemory.bytesOf(committed) - (before == null ? 0 : GroupMemory.bytesOf(before));
@@ -374,6 +385,7 @@ public final class GroupOffsets {
             answers.add(new OffsetCommit.Committed(element.partition, refused));
         }
         if (!accepted.isEmpty()) {
+            markLeft(members, request.memberEpoch);
             records.addAll(0, first);
             context.write(records);
             known.putAll(accepted);
@@ -382,14 +394,13 @@ public final class GroupOffsets {
         return new OffsetCommit.Result(answers);
     }
 
-    /** Without members, the commit may be a copy of an older one, as from a mirror or a restore. */
-    private int firstPartitions(TopicPartition partition, Members members) {
-        GroupTopic topic = topics.get().topicOf(partition).orElseThrow();
-        return topic.hasGrown()
-                ? of(partition)
-                        .map(CommittedOffset::firstPartitions)
-                        .orElse(members.size() > 0 ? topic.partitionCount() : 0)
-                : 0;
+    /** Subscriptions change only with the epoch. The marks outlast the members. */
+    private void markLeft(Members members, int memberEpoch) {
+        if (members.size() > 0 && memberEpoch >= 0 && memberEpoch != markedEpoch) {
+            Predicate<String> left = members.leftTopics();
+            rewrite(Integer.MAX_VALUE, (topic, old) -> old.withLeft(left.test(topic)));
+            markedEpoch = memberEpoch;
+        }
     }
 
     /** Each request brings its own copy of a topic's name. */

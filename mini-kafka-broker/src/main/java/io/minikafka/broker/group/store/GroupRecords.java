@@ -66,6 +66,9 @@ public final class GroupRecords {
         if (committed.firstPartitions() > 0) {
             out.writeNumberField("firstPartitions", committed.firstPartitions());
         }
+        if (committed.isLeft()) {
+            out.writeBooleanField("left", true);
+        }
     }
 
     /** An offset that the producer's transaction commits when it ends. */

@@ -10,6 +10,8 @@ import java.util.Set;
  * What the coordinator knows about the consumers of a group at one moment. Times are in ms since the epoch.
  *
  * @param topics those that the members subscribe to, or that their topology names
+ * @param left the topics with offsets that the members do not read, or that the last ones did not
+ * @param abandoned the topics in which the group has been idle for seven days
  * @param commitTimesMs of the last commit in each partition; in an empty group, only of commits after its last member left.
  *     It is 0 for a reset, which is no sign of a consumer
  * @param departures oldest first
@@ -20,6 +22,8 @@ public record GroupActivity(
         boolean hasMembers,
         boolean usesConsumerProtocol,
         Set<String> topics,
+        Set<String> left,
+        Set<String> abandoned,
         Map<TopicPartition, Long> commitTimesMs,
         Map<TopicPartition, List<Departure>> departures) {
     private static final long RECENT_COMMIT_MS = 60_000;
@@ -31,7 +35,17 @@ public record GroupActivity(
 
     /** False for the leftover offsets of a topic that the members no longer read. */
     boolean reads(PartitionLag partition) {
-        return !hasMembers || partition.owner.isPresent() || topics.contains(partition.partition.topic());
+        String topic = partition.partition.topic();
+        return hasMembers ? partition.owner.isPresent() || topics.contains(topic) : !left.contains(topic);
+    }
+
+    boolean hasAbandoned(PartitionLag partition) {
+        return abandoned.contains(partition.partition.topic());
+    }
+
+    /** Whether somebody expects the group to catch up, so that its lag deserves an alert. */
+    public boolean isExpectedToRead(PartitionLag partition) {
+        return !left.contains(partition.partition.topic()) && !hasAbandoned(partition);
     }
 
     /** Whether an offset was reset, or committed from outside, after the last member left. */

@@ -30,6 +30,8 @@ record PartitionVerdict(
         lag.unread
                 .filter(unread ->
                         unread.expiringBy.isPresent() && lag.committedOffset >= 0 && losesToRetention(pace.code()))
+                // Otherwise the warning would never end.
+                .filter(unread -> !group.hasAbandoned(lag) || lag.committedOffset >= lag.logEndOffset - lag.lag)
                 .map(this::expiring)
                 .ifPresent(findings::add);
     }
@@ -38,7 +40,8 @@ record PartitionVerdict(
         if (lag.isLagUnknown()) {
             return finding(VerdictCode.UNKNOWN, Long.MAX_VALUE, () -> "no leader reports the end of " + lag.partition);
         }
-        Optional<Finding> abandoned = history.filter(known -> isRecordKnown()).flatMap(this::abandoned);
+        Optional<Finding> abandoned = history.filter(known -> isRecordKnown() && !group.hasAbandoned(lag))
+                .flatMap(this::abandoned);
         if (abandoned.isPresent()) {
             return abandoned.get();
         }

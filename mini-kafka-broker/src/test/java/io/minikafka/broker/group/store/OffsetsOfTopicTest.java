@@ -36,7 +36,7 @@ final class OffsetsOfTopicTest {
     }
 
     private static CommittedOffset commit(String topicId, long offset) {
-        return new CommittedOffset(topicId, offset, -1, "note", 0, OffsetOrigin.UNKNOWN, 0);
+        return new CommittedOffset(topicId, offset, -1, "note", 0, OffsetOrigin.UNKNOWN, 0, false);
     }
 
     private void replay(StateRecord record) {
