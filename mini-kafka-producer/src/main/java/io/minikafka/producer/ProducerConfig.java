@@ -41,7 +41,7 @@ public final class ProducerConfig {
             "acks",
             "all",
             Parser.oneOf("all", "-1", "0", "1"),
-            "Acknowledgements that the producer waits for: from all in-sync replicas (all or -1), from the leader (1), or none (0)");
+            "Acknowledgements that the producer waits for: from all in-sync replicas (all or -1), from the leader (1), or none (0). With the flush policy commit, 1 means all");
     public static final Key<Long> LINGER_MS = new Key<>(
             "linger.ms",
             "5",

@@ -163,7 +163,7 @@ final class RunningBroker implements AutoCloseable {
             clock.advance(time);
         }
         if (!closed) {
-            Answers.await(state().queues().deleteConsumed()); // its timer runs in real time
+            Answers.await(state().retention().deleteFinishedJobsNow()); // its timer runs in real time
         }
     }
 

@@ -13,6 +13,7 @@ import io.minikafka.broker.topic.RetentionManager;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.DeleteRecords;
+import io.minikafka.common.api.DescribeHolds;
 import io.minikafka.common.api.DescribeLogDirs;
 import io.minikafka.common.api.DismissLosses;
 import io.minikafka.common.error.BrokerException;
@@ -20,7 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** The methods about the logs on disk: {@code deleteRecords}, {@code describeLogDirs} and {@code dismissLosses}. */
+/** The methods about the logs on disk: {@code deleteRecords}, {@code describeHolds}, {@code describeLogDirs} and {@code dismissLosses}. */
 public record LogHandlers(RetentionManager retention, LogDirs logDirs, PartitionLosses losses, TopicRegistry topics)
         implements HandlerSet {
     @Override
@@ -34,6 +35,10 @@ public record LogHandlers(RetentionManager retention, LogDirs logDirs, Partition
                 (request, exchange) -> exchange.replyWith(losses.dismiss(request));
         dispatcher
                 .with(ApiMethod.DELETE_RECORDS, Handler.of(this::deleteRecords))
+                .with(
+                        ApiMethod.DESCRIBE_HOLDS,
+                        Handler.<DescribeHolds.Request, DescribeHolds.Result>of(
+                                (access, request) -> retention.describeHolds(access, request.partitions)))
                 .with(ApiMethod.DESCRIBE_LOG_DIRS, describe)
                 .with(ApiMethod.DISMISS_LOSSES, dismiss);
     }

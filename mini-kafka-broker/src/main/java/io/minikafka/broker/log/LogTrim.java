@@ -120,14 +120,15 @@ final class LogTrim {
 
     /** Whether {@link #applyRetention} would delete records. On any thread. */
     boolean isDue(RetentionConfig config, long limit) {
-        LogView now = log.view();
         try {
-            return limit > now.logStartOffset()
-                    && retention.deletableUpTo(config, now, log.activeTimestamp(), log.nowMs(), limit)
-                            > now.logStartOffset();
+            return limit > log.logStartOffset() && expiredBefore(config, limit) > log.logStartOffset();
         } catch (IOException e) {
             return true; // a segment has just been deleted, or else the next retention reports the failure
         }
+    }
+
+    long expiredBefore(RetentionConfig config, long limit) throws IOException {
+        return retention.deletableUpTo(config, log.view(), log.activeTimestamp(), log.nowMs(), limit);
     }
 
     /** See {@link PartitionLog#deleteRecordsBefore}. */

@@ -12,6 +12,7 @@ import io.minikafka.broker.log.recovery.LogCheckpoints;
 import io.minikafka.broker.log.recovery.LogDamage;
 import io.minikafka.broker.log.recovery.MissingOffsets;
 import io.minikafka.broker.log.segment.LogConfig;
+import io.minikafka.broker.log.segment.LogErrors;
 import io.minikafka.broker.log.segment.LogFiles;
 import io.minikafka.broker.log.segment.LogView;
 import io.minikafka.broker.log.segment.RetentionConfig;
@@ -350,6 +351,15 @@ public final class PartitionLog implements AutoCloseable {
 
     public void applyRetention(RetentionConfig limits, long highWatermark) {
         trim.applyRetention(limits, highWatermark, Long.MAX_VALUE);
+    }
+
+    /** The offset before which these limits would delete the records, or the log's start. On the cleaner's thread. */
+    public long expiredBefore(RetentionConfig limits) {
+        try {
+            return trim.expiredBefore(limits, Long.MAX_VALUE);
+        } catch (IOException e) {
+            throw LogErrors.storageError("finding the old segments of " + partition(), durability.reportFailure(e));
+        }
     }
 
     /**

@@ -9,6 +9,7 @@ import io.minikafka.broker.request.SlowWriteException;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.PartitionRole;
+import io.minikafka.common.api.Produce;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.netty.util.concurrent.Future;
@@ -31,7 +32,7 @@ public final class PartitionWrites {
     private final BatchWriter writer;
     private final Client client;
     private final TransactionalWrites transaction;
-    private final boolean acksAll;
+    private final int acks;
     private final FormatCheck format;
     private final int partitions;
     private PartitionLog gathering; // null unless syncs wait for the end of the request
@@ -75,13 +76,13 @@ public final class PartitionWrites {
             BatchWriter writer,
             Client client,
             TransactionalWrites transaction,
-            boolean acksAll,
+            int acks,
             FormatCheck format,
             int partitions) {
         this.writer = writer;
         this.client = client;
         this.transaction = transaction;
-        this.acksAll = acksAll;
+        this.acks = acks;
         this.format = format;
         this.partitions = partitions;
     }
@@ -126,7 +127,7 @@ public final class PartitionWrites {
             throw SlowWriteException.forDisk(pause.get());
         }
         PartitionRole role = partition.role();
-        role.requireWritable(acksAll);
+        role.requireWritable(waitsForAll(partition));
         format.check(partition, batches);
         RecordCheck schemas = interrupted != null && interrupted.isOf(partition)
                 ? interrupted
@@ -156,7 +157,7 @@ public final class PartitionWrites {
     /** The broker may have lost the partition or its lease while this waited for a thread. */
     private BatchWriter.Written appendLater(int index, BatchWriter.Checked checked) {
         PartitionRole role = checked.partition().role();
-        role.requireWritable(acksAll);
+        role.requireWritable(waitsForAll(checked.partition()));
         return append(index, checked, role, Runnable::run);
     }
 
@@ -176,9 +177,15 @@ public final class PartitionWrites {
         return written;
     }
 
+    /** Several clients send {@code acks=1} by default, so it risks records only where the flush policy already does. */
+    private boolean waitsForAll(Partition partition) {
+        return acks == Produce.ACKS_ALL
+                || (acks == 1 && partition.log().config().flush().syncsEachCommit());
+    }
+
     /** @param role of the partition before the write */
     private void addIfPending(int index, Partition partition, PartitionRole role, AppendResult appended) {
-        boolean waitsForReplicas = acksAll && partition.isReplicated();
+        boolean waitsForReplicas = waitsForAll(partition) && partition.isReplicated();
         boolean needsSync = transaction.needsSync(partition);
         if (!waitsForReplicas && !partition.syncsCommits() && !needsSync) {
             return;

@@ -112,7 +112,7 @@ record ProduceHandler(
                     writer,
                     exchange.client(),
                     transaction,
-                    request.acks == Produce.ACKS_ALL,
+                    request.acks,
                     PartitionWrites.FormatCheck.NONE,
                     partitionsOf(request));
         }

@@ -6,6 +6,7 @@ import io.minikafka.broker.config.ClusterKeys;
 import io.minikafka.broker.config.MessageSizeCheck;
 import io.minikafka.broker.feature.bucket.restore.StartRestore;
 import io.minikafka.broker.group.GroupCoordinator;
+import io.minikafka.broker.group.GroupPositions;
 import io.minikafka.broker.group.LeaderLag;
 import io.minikafka.broker.group.model.GroupConfig;
 import io.minikafka.broker.group.offsets.LeaderOffsets;
@@ -33,6 +34,7 @@ import io.minikafka.broker.network.NetworkServer;
 import io.minikafka.broker.records.BatchWriter;
 import io.minikafka.broker.records.RecordHandlers;
 import io.minikafka.broker.request.BrokerAddresses;
+import io.minikafka.broker.request.Handler;
 import io.minikafka.broker.request.RequestHook;
 import io.minikafka.broker.rpc.JsonRpc;
 import io.minikafka.broker.security.LoginPolicy;
@@ -41,8 +43,10 @@ import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.broker.storage.RandomIds;
 import io.minikafka.broker.topic.BrokerChanges;
 import io.minikafka.broker.topic.GroupChanges;
+import io.minikafka.broker.topic.HoldFinder;
 import io.minikafka.broker.topic.InitialTopics;
 import io.minikafka.broker.topic.ReplicaRoles;
+import io.minikafka.broker.topic.RetentionManager;
 import io.minikafka.broker.topic.TopicChanges;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.broker.topic.Topics;
@@ -53,6 +57,8 @@ import io.minikafka.broker.topic.config.TopicDefaults;
 import io.minikafka.broker.transaction.TransactionCoordinator;
 import io.minikafka.broker.transaction.TransactionRouting;
 import io.minikafka.common.SoftwareVersion;
+import io.minikafka.common.api.ApiMethod;
+import io.minikafka.common.api.ListPositions;
 import io.minikafka.common.error.BrokerException;
 import io.netty.util.concurrent.EventExecutor;
 import java.io.IOException;
@@ -282,6 +288,7 @@ public final class BrokerStart {
         groupStart.awaitAfterLoss(groups);
         logs.forgetLostRecords();
         groupStart.serve(groups, otherLeaders, otherOffsets);
+        RetentionManager retention = logs.startRetention(registry, leaders(metadata), positions(groups));
         TransactionStart transactions = new TransactionStart(
                 context,
                 topics,
@@ -304,7 +311,18 @@ public final class BrokerStart {
                 features.queues,
                 features.schemas,
                 configs(metadata),
-                groupChanges);
+                groupChanges,
+                retention);
+    }
+
+    private HoldFinder.Coordinators positions(GroupCoordinator groups) {
+        context.dispatcher.with(
+                ApiMethod.LIST_POSITIONS,
+                Handler.<ListPositions.Request, ListPositions.Result>of(
+                        (access, request) -> new GroupPositions(groups).list(request)));
+        return cluster == null
+                ? (brokerId, request) -> new GroupPositions(groups).list(request)
+                : cluster.positions(new GroupPositions(groups));
     }
 
     /** After a failover, no session may end before that of the broker which had the group. */

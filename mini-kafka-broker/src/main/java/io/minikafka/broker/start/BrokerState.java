@@ -4,6 +4,7 @@ import io.minikafka.broker.feature.queue.QueueFeature;
 import io.minikafka.broker.feature.schema.SchemaFeature;
 import io.minikafka.broker.group.GroupCoordinator;
 import io.minikafka.broker.topic.GroupChanges;
+import io.minikafka.broker.topic.RetentionManager;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.broker.topic.Topics;
 import io.minikafka.broker.topic.config.ConfigViews;
@@ -18,4 +19,5 @@ public record BrokerState(
         QueueFeature queues,
         SchemaFeature schemas,
         ConfigViews configs,
-        GroupChanges groupChanges) {}
+        GroupChanges groupChanges,
+        RetentionManager retention) {}

@@ -8,6 +8,7 @@ import io.minikafka.broker.cluster.ClusterLag;
 import io.minikafka.broker.cluster.ClusterLinks;
 import io.minikafka.broker.cluster.ClusterMode;
 import io.minikafka.broker.cluster.ClusterOffsets;
+import io.minikafka.broker.cluster.ClusterPositions;
 import io.minikafka.broker.cluster.ClusterTransactions;
 import io.minikafka.broker.cluster.Peers;
 import io.minikafka.broker.cluster.RaftRelay;
@@ -25,6 +26,7 @@ import io.minikafka.broker.config.BoundListeners;
 import io.minikafka.broker.connection.ProtocolService;
 import io.minikafka.broker.feature.FeatureContext;
 import io.minikafka.broker.feature.bucket.restore.StartRestore;
+import io.minikafka.broker.group.GroupPositions;
 import io.minikafka.broker.group.LeaderLag;
 import io.minikafka.broker.group.offsets.LeaderOffsets;
 import io.minikafka.broker.handler.ControllerHandlers;
@@ -47,6 +49,7 @@ import io.minikafka.broker.request.HandlerSet;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.DiskProbe;
 import io.minikafka.broker.tls.ClusterKey;
+import io.minikafka.broker.topic.HoldFinder;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.Tier;
 import io.minikafka.broker.topic.TopicRegistry;
@@ -338,6 +341,10 @@ final class ClusterStart {
     /** See {@link FeatureContext#newBulkPeers}. On any thread, after {@link #forwarding}. */
     Peers newBulkPeers() {
         return mode.newPeers(forwarder.loop());
+    }
+
+    HoldFinder.Coordinators positions(GroupPositions own) {
+        return new ClusterPositions(context.brokerId(), own, mode.newPeers());
     }
 
     LeaderLag lag() {

@@ -1,6 +1,7 @@
 package io.minikafka.broker.start;
 
 import io.minikafka.broker.handler.LogHandlers;
+import io.minikafka.broker.health.PeriodicTasks;
 import io.minikafka.broker.log.LogContext;
 import io.minikafka.broker.log.LogManager;
 import io.minikafka.broker.log.PartitionLog;
@@ -10,12 +11,14 @@ import io.minikafka.broker.log.recovery.EmptyLogGuard;
 import io.minikafka.broker.log.sync.JournalConfig;
 import io.minikafka.broker.metadata.LocalMetadata;
 import io.minikafka.broker.metadata.MetadataStore;
+import io.minikafka.broker.metadata.PartitionLeaders;
 import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.metrics.CleanerMetrics;
 import io.minikafka.broker.metrics.DiskMetrics;
 import io.minikafka.broker.overload.BudgetWatch.Size;
 import io.minikafka.broker.overload.BudgetWatch.Watched;
 import io.minikafka.broker.storage.DataFolder;
+import io.minikafka.broker.topic.HoldFinder;
 import io.minikafka.broker.topic.LogDirs;
 import io.minikafka.broker.topic.LostRecords;
 import io.minikafka.broker.topic.PartitionLosses;
@@ -183,11 +186,6 @@ final class LogsStart {
     void startCleaner(TopicRegistry registry, OtherReplicas others) {
         EventExecutor owner = context.threads.start("mini-kafka-cleaner");
         cleaner.complete(owner);
-        RetentionManager retention = new RetentionManager(registry, owner);
-        retention.applyRetentionEvery(
-                context.config.retentionCheckInterval(),
-                context.threads.periodic().on(context.clock),
-                context.features.queues::findHolds);
         Tier tier = context.features.bucket;
         LogCleaner compaction = new LogCleaner(
                 logs,
@@ -201,6 +199,19 @@ final class LogsStart {
                 owner);
         context.teardown.onClose("compaction", compaction::stop);
         compaction.start();
+        context.metrics.with(new CleanerMetrics(compaction));
+    }
+
+    /** Retention needs the groups, because they hold records. */
+    RetentionManager startRetention(TopicRegistry registry, PartitionLeaders leaders, HoldFinder.Coordinators groups) {
+        EventExecutor owner = cleanerThread();
+        RetentionManager retention =
+                new RetentionManager(registry, new HoldFinder(registry, leaders, groups, owner), owner);
+        PeriodicTasks periodic = context.threads.periodic();
+        retention.applyRetentionEvery(context.config.retentionCheckInterval(), periodic.on(context.clock));
+        PeriodicTasks ofClients = periodic.on(context.clock.clients());
+        leaders.metadata().onChange((before, after) -> retention.deleteFinishedJobsIfUsed(after, ofClients));
+        retention.deleteFinishedJobsIfUsed(leaders.metadata().image(), ofClients);
         PartitionLosses losses = new PartitionLosses(context.config.brokerId(), registry, owner);
         LogDirs dirs = new LogDirs(
                 registry,
@@ -210,6 +221,6 @@ final class LogsStart {
                 context.config.invocation().directoryWarnings(),
                 owner);
         context.dispatcher.with(new LogHandlers(retention, dirs, losses, registry));
-        context.metrics.with(new CleanerMetrics(compaction));
+        return retention;
     }
 }

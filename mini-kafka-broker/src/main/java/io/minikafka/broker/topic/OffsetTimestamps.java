@@ -98,7 +98,7 @@ public final class OffsetTimestamps {
             return Optional.of(
                     topics.isDeletionPaused(partition)
                             ? RetentionRisk.none(first.offset)
-                            : RetentionRisk.of(partition.log(), first.offset, first.timestamp));
+                            : RetentionRisk.of(partition, first.offset, first.timestamp));
         } catch (BrokerException e) {
             LOG.debug("The first record of {} from offset {} is not known", id, offset, e);
             return Optional.empty();

@@ -421,7 +421,7 @@ public final class Partition {
     }
 
     /** See {@link PartitionLog#moveStart}. */
-    public void moveStart(long offset) {
+    void moveStart(long offset) {
         records.markDeleted(offset);
         log.moveStart(offset);
         wakeWaiters();

@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
@@ -207,24 +206,33 @@ public final class PartitionRecords {
     }
 
     /** On the cleaner's thread. The followers of a tiered partition delete only what their leader has deleted. */
-    void applyRetention(BooleanSupplier isLeader, JobHold hold) {
-        Optional<RetentionConfig> local = partition.config().localRetention();
+    void applyRetention(boolean isLeader, Holds holds) {
         PartitionLog log = partition.log();
-        if (local.isEmpty()) {
-            log.applyRetention(Math.min(partition.lastStableOffset(), hold.offset()));
-            if (!hold.own().equals(RetentionConfig.FOREVER)) {
-                log.applyRetention(hold.own(), partition.lastStableOffset());
+        RetentionConfig all = log.config().retention();
+        RetentionConfig own = partition.config().queues().own();
+        long allLimit = holds.limit(Holds.Deletion.INHERITED_RETENTION);
+        long ownLimit = holds.limit(Holds.Deletion.OWN_RETENTION);
+        if (!isTiered()) {
+            log.applyRetention(all, allLimit);
+            if (ownLimit > allLimit && !own.equals(RetentionConfig.FOREVER)) {
+                log.applyRetention(own, ownLimit);
             }
             return;
         }
-        long limit = keepingMirroredBatch(tier.takeRetentionLimit(partition));
-        new BackedUpLog(log).applyLocalRetention(local.get(), partition.lastStableOffset(), limit);
-        if (isLeader.getAsBoolean()) {
+        applyLocalRetention();
+        if (isLeader) {
             RemoteLog remote = remote(localStart());
             markDeleted(Math.max(
-                    Math.min(remote.expiredBefore(log.config().retention()), hold.offset()),
-                    remote.expiredBefore(hold.own())));
+                    Math.min(remote.expiredBefore(all), allLimit), Math.min(remote.expiredBefore(own), ownLimit)));
         }
+    }
+
+    /** The offset before which these limits would delete the records, if nothing held them. On the cleaner's thread. */
+    long expiredBefore(RetentionConfig limits) {
+        long remote = isTiered() ? remote(localStart()).expiredBefore(limits) : 0;
+        return isTiered() && Math.max(remote, startOffset()) < localStart()
+                ? remote
+                : partition.log().expiredBefore(limits);
     }
 
     /** Whether old records leave the disk, and stay in the bucket. */
@@ -236,11 +244,12 @@ public final class PartitionRecords {
                 .isPresent();
     }
 
-    /** Applies it before its next regular run. On the cleaner's thread. */
+    /** Nothing holds a record on the disk once the bucket has it. On the cleaner's thread. */
     public void applyLocalRetention() {
-        if (isTiered()) {
-            applyRetention(() -> false, JobHold.NONE);
-        }
+        partition.config().localRetention().ifPresent(local -> {
+            long limit = keepingMirroredBatch(tier.takeRetentionLimit(partition));
+            new BackedUpLog(partition.log()).applyLocalRetention(local, partition.lastStableOffset(), limit);
+        });
     }
 
     /** Whether local retention would delete records before {@code savedUpTo}. It may wait for the disk. */

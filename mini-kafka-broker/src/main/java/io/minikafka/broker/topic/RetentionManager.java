@@ -1,28 +1,40 @@
 package io.minikafka.broker.topic;
 
 import io.minikafka.broker.health.PeriodicTasks;
+import io.minikafka.broker.log.segment.RetentionConfig;
+import io.minikafka.broker.metadata.MetadataImage;
+import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.api.DeleteRecords;
+import io.minikafka.common.api.DescribeHolds;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.RpcError;
 import io.netty.util.concurrent.EventExecutor;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies the retention of all partitions from time to time, and deletes records on request.
+ * Deletes the oldest records of partitions: by retention and as finished jobs as far as their {@link Holds} allow, and on request.
+ * Followers apply retention themselves, and learn the other deletions from their leader.
  *
  * <p>Threads: the work runs on {@code cleaner}, the only thread that deletes segments. The methods are for any thread.
  */
@@ -32,42 +44,135 @@ public final class RetentionManager {
     /** The delay of the first run: after a long downtime there is much to delete, but serving comes first. */
     private static final Duration FIRST = Duration.ofSeconds(30);
 
+    private static final Duration JOBS_INTERVAL = Duration.ofSeconds(5);
+
     /** Shorter than the default request timeout of clients. */
     private static final Duration REPLICAS_TIMEOUT = Duration.ofSeconds(25);
 
     private final TopicRegistry topics;
+    private final HoldFinder finder;
     private final EventExecutor cleaner;
-    private final Set<TopicPartition> failing = new HashSet<>(); // already logged; only used by the cleaner's thread
+    private final AtomicBoolean deletesJobs = new AtomicBoolean();
 
-    public RetentionManager(TopicRegistry topics, EventExecutor cleaner) {
+    // Only the cleaner's thread uses these.
+    private final Set<TopicPartition> failing = new HashSet<>(); // already logged
+    private CompletableFuture<Void> retentionRun = CompletableFuture.completedFuture(null);
+    private CompletableFuture<Void> jobsRun = CompletableFuture.completedFuture(null);
+
+    public RetentionManager(TopicRegistry topics, HoldFinder finder, EventExecutor cleaner) {
         this.topics = topics;
+        this.finder = finder;
         this.cleaner = cleaner;
     }
 
-    /** Applies retention at this interval until the executor ends. */
-    public void applyRetentionEvery(Duration interval, PeriodicTasks periodic, JobHold.Source holds) {
+    /** Applies retention at this interval until the executor ends. It leaves out a run while the last one waits for coordinators. */
+    public void applyRetentionEvery(Duration interval, PeriodicTasks periodic) {
         Duration first = interval.compareTo(FIRST) < 0 ? interval : FIRST;
-        periodic.schedule("retention", () -> holds.find(this::applyRetention), cleaner, first, interval);
+        Runnable run = () -> retentionRun = retentionRun.isDone() ? applyRetention() : retentionRun;
+        periodic.schedule("retention", run, cleaner, first, interval);
     }
 
-    private void applyRetention(Function<Partition, JobHold> holds) {
-        assert cleaner.inEventLoop();
-        for (Partition partition : topics.partitions()) {
-            try {
-                if (topics.isDeletionPaused(partition)) {
-                    partition.records().applyLocalRetention(); // those records stay in the bucket
-                } else {
-                    partition.records().applyRetention(() -> isLed(partition.id()), holds.apply(partition));
-                }
-                failing.remove(partition.id());
-            } catch (BrokerException e) {
-                if (e.code() == ErrorCode.KAFKA_STORAGE_ERROR && failing.add(partition.id())) {
-                    LOG.warn("{}: old segments cannot be deleted now: {}", partition.id(), e.getMessage());
-                }
-            } catch (RuntimeException e) { // the next partitions and runs must go on
-                LOG.error("{}: retention failed", partition.id(), e);
-            }
+    /** Begins to delete finished jobs regularly, once a topic has {@code retention.consumed.by}. */
+    public void deleteFinishedJobsIfUsed(MetadataImage image, PeriodicTasks periodic) {
+        if (!deletesJobs.get()
+                && image.topics().values().stream()
+                        .anyMatch(topic -> topic.configs().containsKey(TopicImage.CONSUMED_BY))
+                && deletesJobs.compareAndSet(false, true)) {
+            Runnable run = () -> jobsRun = jobsRun.isDone() ? deleteFinishedJobs() : jobsRun;
+            periodic.schedule("deletion of finished jobs", run, cleaner, JOBS_INTERVAL, JOBS_INTERVAL);
         }
+    }
+
+    /** Waits for a running retention, and then deletes the finished jobs. For a test that moves the clock. */
+    public CompletableFuture<Void> deleteFinishedJobsNow() {
+        return CompletableFuture.supplyAsync(() -> retentionRun, cleaner)
+                .thenCompose(running -> running)
+                .thenComposeAsync(done -> deleteFinishedJobs(), cleaner);
+    }
+
+    /** Asks the coordinators only about the partitions in which something may have expired. */
+    private CompletableFuture<Void> applyRetention() {
+        List<Partition> due = new ArrayList<>();
+        for (Partition partition : topics.partitions()) {
+            guarded(partition, () -> {
+                RetentionConfig limits = partition.log().config().retention();
+                if (partition.records().isTiered()
+                        ? isLed(partition) && !limits.equals(RetentionConfig.FOREVER)
+                        : partition.log().expiredBefore(limits) > partition.logStartOffset()) {
+                    due.add(partition);
+                } else {
+                    partition.records().applyRetention(false, finder.unknown(partition)); // it may roll a segment
+                    failing.remove(partition.id());
+                }
+            });
+        }
+        return withHolds(due, (partition, holds) -> partition.records().applyRetention(isLed(partition), holds));
+    }
+
+    private CompletableFuture<Void> deleteFinishedJobs() {
+        Predicate<Partition> deletes =
+                partition -> !partition.config().queues().consumedBy().isEmpty() && isLed(partition);
+        List<Partition> filled = topics.partitions().stream()
+                .filter(deletes.and(partition -> partition.logStartOffset() < partition.highWatermark()))
+                .toList();
+        return withHolds(filled, (partition, holds) -> {
+            long before = holds.limit(Holds.Deletion.FINISHED_JOBS);
+            if (before > partition.logStartOffset() && deletes.test(partition)) {
+                partition.moveStart(before);
+            }
+        });
+    }
+
+    private CompletableFuture<Void> withHolds(List<Partition> partitions, BiConsumer<Partition, Holds> deletion) {
+        assert cleaner.inEventLoop();
+        if (partitions.isEmpty()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        List<Partition> some = partitions.subList(0, Math.min(partitions.size(), HoldFinder.MAX_REPLICAS));
+        return finder.find(
+                        some,
+                        (partition, holds) -> guarded(partition, () -> {
+                            deletion.accept(partition, holds.get());
+                            failing.remove(partition.id());
+                        }))
+                .thenComposeAsync(
+                        done -> withHolds(partitions.subList(some.size(), partitions.size()), deletion), cleaner);
+    }
+
+    private void guarded(Partition partition, Runnable step) {
+        try {
+            step.run();
+        } catch (BrokerException e) {
+            if (e.code() == ErrorCode.KAFKA_STORAGE_ERROR && failing.add(partition.id())) {
+                LOG.warn("{}: old segments cannot be deleted now: {}", partition.id(), e.getMessage());
+            }
+        } catch (RuntimeException e) { // the next partitions and runs must go on
+            LOG.error("{}: retention failed", partition.id(), e);
+        }
+    }
+
+    /** Serves {@code describeHolds}. */
+    public CompletableFuture<DescribeHolds.Result> describeHolds(Access access, List<TopicPartition> ids) {
+        Map<TopicPartition, DescribeHolds.Partition> described = new HashMap<>(); // the cleaner fills it last
+        BiConsumer<TopicPartition, Runnable> noting = (id, step) -> {
+            try {
+                step.run();
+            } catch (BrokerException e) {
+                described.put(id, new DescribeHolds.Partition(id, List.of(), Optional.of(RpcError.of(e))));
+            }
+        };
+        List<Partition> led = new ArrayList<>();
+        ids.forEach(id -> noting.accept(id, () -> led.add(topics.partition(access, AclOperation.DESCRIBE, id))));
+        return finder.find(
+                        led,
+                        (one, holds) -> noting.accept(
+                                one.id(),
+                                () -> described.put(
+                                        one.id(),
+                                        new DescribeHolds.Partition(
+                                                one.id(), holds.get().ofOldestRecord(access), Optional.empty()))))
+                .thenApply(done -> new DescribeHolds.Result(
+                        ids.stream().map(described::get).toList()));
     }
 
     /**
@@ -127,8 +232,12 @@ public final class RetentionManager {
         return deleted.whenComplete((done, failure) -> timer.cancel(false)).thenApply(done -> offset);
     }
 
-    private boolean isLed(TopicPartition id) {
-        return topics.find(Access.BROKER, AclOperation.DELETE, id.topic(), id.partition())
-                .isPresent();
+    private boolean isLed(Partition replica) {
+        return topics.find(
+                        Access.BROKER,
+                        AclOperation.DELETE,
+                        replica.id().topic(),
+                        replica.id().partition())
+                .equals(Optional.of(replica));
     }
 }

@@ -15,8 +15,9 @@ final class RetentionRisk {
     }
 
     /** @param timestamp negative if the record has none */
-    static UnreadRecord of(PartitionLog log, long offset, long timestamp) {
-        RetentionConfig limits = log.config().retention();
+    static UnreadRecord of(Partition partition, long offset, long timestamp) {
+        PartitionLog log = partition.log();
+        RetentionConfig limits = partition.config().queues().unread();
         long ageMs = log.nowMs() - timestamp;
         if (timestamp >= 0 && limits.retentionMs() >= 0 && isNear(ageMs, limits.retentionMs())) {
             return new UnreadRecord(offset, Optional.of("retention.ms"), limits.retentionMs() - ageMs);

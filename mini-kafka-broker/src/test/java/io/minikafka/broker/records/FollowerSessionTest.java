@@ -127,7 +127,7 @@ final class FollowerSessionTest {
     void theNextResponseTellsThatTheStartOfAnIdlePartitionHasMoved() throws Exception {
         fetchAll(PARTITIONS);
 
-        copyTwoRecords().moveStart(1);
+        copyTwoRecords().hideRecordsBefore(1);
 
         assertThat(news()).extracting(element -> element.offsets.logStartOffset).containsExactly(1L);
     }

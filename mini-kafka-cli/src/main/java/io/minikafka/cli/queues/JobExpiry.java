@@ -37,7 +37,7 @@ public record JobExpiry(String cause, String remedy) {
 
     /** The remedy for the topic of a queue, which would otherwise grow without limit. */
     public String remedyFor(String queue) {
-        return remedy + ", with " + QueueQuery.CONSUMED_BY + "=" + queue + " if only this queue reads it";
+        return remedy + ", with " + QueueQuery.CONSUMED_BY + "=" + queue;
     }
 
     private static String all(Stream<String> texts) {

@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Creates a queue: a share group, its topic, and the topic dlq.TOPIC for dead letters.",
             "The group starts at the earliest record, and honours the headers x-delay and x-deliver-at. A new topic keeps each record until"
-                    + " it is finished, and then deletes it. If the queue exists, the command applies "
+                    + " it is finished, and other groups have read it. If the queue exists, the command applies "
                     + "the given options and adds any missing queue configs; the records are kept."
         },
         footer = {"Example:", "  mini-kafka queues create mailers jobs --backoff 1s,10s,1m --deliveries 4"})
@@ -152,7 +152,7 @@ public final class QueuesCreate implements Callable<Integer> {
                 + " to " + shown(change.name, change.value)));
         if (!result.deletesFinished) {
             say("topic " + topic + " keeps its retention settings, so finishing a record does not delete it;"
-                    + " if only this queue reads the topic, you can change that with mini-kafka configs set "
+                    + " you can change that with mini-kafka configs set "
                     + topic + " " + QueueQuery.CONSUMED_BY + "=" + groupId);
         }
         if (result.hasOtherWorkers) {

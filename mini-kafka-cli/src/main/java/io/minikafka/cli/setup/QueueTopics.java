@@ -35,11 +35,9 @@ final class QueueTopics {
         boolean missesQueue = !awaited.isEmpty() && !awaited.contains(queue);
         awaited.add(queue);
         if (isListed(topic)) {
-            if (missesQueue) {
-                plan.warn("topic " + topic + " deletes records that queue " + queue
-                        + " has not finished; add the queue to its " + QueueQuery.CONSUMED_BY);
-            }
-        } else if (!exists(topic)) {
+            return;
+        }
+        if (!exists(topic)) {
             set(topic, line, QueueDefaults.ofTopic(awaited));
         } else {
             set(topic, line, missesQueue ? Map.of(QueueQuery.CONSUMED_BY, String.join(",", awaited)) : Map.of());

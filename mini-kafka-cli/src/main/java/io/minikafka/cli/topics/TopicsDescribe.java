@@ -30,7 +30,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code topics describe}. */
-@Command(name = "describe", description = "Shows the partitions of topics and the configs that were set for them.")
+@Command(
+        name = "describe",
+        description =
+                "Shows the configs that were set for topics, their partitions, and what holds the oldest record of each.")
 public final class TopicsDescribe implements Callable<Integer> {
     private final Streams streams;
 
@@ -59,10 +62,11 @@ public final class TopicsDescribe implements Callable<Integer> {
                         .map(all -> all.stream()
                                 .filter(config -> config.source() == ConfigEntry.Source.TOPIC)
                                 .toList());
+                OldestRecords oldest = OldestRecords.of(session, topic);
                 if (common.json()) {
-                    printJson(topic, logs, set.orElse(List.of()));
+                    printJson(topic, logs, set.orElse(List.of()), oldest);
                 } else {
-                    print(topic, logs, set);
+                    print(topic, logs, set, oldest);
                     if (streams.out().isTerminal()) {
                         TieredSizes.of(session, Set.of(name)).printTo(streams.out());
                     }
@@ -77,7 +81,10 @@ public final class TopicsDescribe implements Callable<Integer> {
     }
 
     private void print(
-            TopicDescription topic, Map<TopicPartition, LogDescription> logs, Optional<List<ConfigEntry>> set) {
+            TopicDescription topic,
+            Map<TopicPartition, LogDescription> logs,
+            Optional<List<ConfigEntry>> set,
+            OldestRecords oldest) {
         ReplicaCount replicas = ReplicaCount.of(topic);
         streams.out()
                 .line(topic.name() + ": " + Amount.count(topic.partitions().size(), "partition")
@@ -92,7 +99,8 @@ public final class TopicsDescribe implements Callable<Integer> {
                 ">END OFFSET",
                 ">RECORDS",
                 ">SIZE",
-                ">SEGMENTS");
+                ">SEGMENTS",
+                "OLDEST HELD BY");
         for (TopicPartitionInfo partition : topic.partitions()) {
             TopicPartition id = new TopicPartition(topic.name(), partition.partition());
             // With more replicas, a follower may have described the log.
@@ -109,7 +117,8 @@ public final class TopicsDescribe implements Callable<Integer> {
                     hasEnd ? log.highWatermark() : "-",
                     !hasEnd ? "-" : Amount.count(log.highWatermark() - log.logStartOffset()),
                     log == null ? "-" : Amount.bytes(log.sizeBytes()),
-                    log == null ? "-" : log.segments());
+                    log == null ? "-" : log.segments(),
+                    oldest.text(partition.partition()));
         }
         table.printTo(streams.out());
     }
@@ -147,7 +156,11 @@ public final class TopicsDescribe implements Callable<Integer> {
         out.writeEndArray();
     }
 
-    private void printJson(TopicDescription topic, Map<TopicPartition, LogDescription> logs, List<ConfigEntry> set) {
+    private void printJson(
+            TopicDescription topic,
+            Map<TopicPartition, LogDescription> logs,
+            List<ConfigEntry> set,
+            OldestRecords oldest) {
         streams.out().jsonObject(out -> {
             out.writeStringField("name", topic.name());
             out.writeStringField("topicId", topic.topicId());
@@ -173,6 +186,7 @@ public final class TopicsDescribe implements Callable<Integer> {
                     fields.writeNumberField("sizeBytes", log.sizeBytes());
                     fields.writeNumberField("segments", log.segments());
                 }
+                oldest.write(fields, partition.partition());
             });
         });
     }

@@ -71,7 +71,7 @@ final class ClusterFaultsTest {
     void aSaveDoesNotClaimAcknowledgedRecordsAboveTheHighWatermark() throws IOException {
         try (ClusterNodes nodes = new ClusterNodes(folder, 3)) {
             nodes.start(1, 2, 3);
-            nodes.createTopic("orders", "2,3", "'min.insync.replicas':'2'");
+            nodes.createTopic("orders", "2,3", "'min.insync.replicas':'2','flush.policy':'os'");
             nodes.produce(1, "orders", "committed");
             nodes.stop(3);
             nodes.insist(1, "produce", "{acks:1,partitions:[{topic:'orders',partition:0,records:[{value:'x'}]}]}");

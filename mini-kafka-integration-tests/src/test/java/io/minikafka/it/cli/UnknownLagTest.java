@@ -62,7 +62,8 @@ final class UnknownLagTest extends CliTestBase {
     void theLagIsUnknownUntilANewLeaderKnowsItsHighWatermark() throws Exception {
         try (TestCluster cluster = TestCluster.start(folder.resolve("restarted"), 3);
                 Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()))) {
-            NewTopic topic = new NewTopic("held", Map.of(0, List.of(2, 3))).configs(Map.of("min.insync.replicas", "2"));
+            NewTopic topic = new NewTopic("held", Map.of(0, List.of(2, 3)))
+                    .configs(Map.of("min.insync.replicas", "2", "flush.policy", "os"));
             admin.createTopics(List.of(topic)).all().get();
             cluster.awaitMetadata();
             admin.alterConsumerGroupOffsets("reader", Map.of(new TopicPartition("held", 0), new OffsetAndMetadata(0)))

@@ -135,7 +135,7 @@ final class MirrorVerifyTest extends CliTestBase {
                         .registry()
                         .replica(new TopicPartition(name, 0))
                         .orElseThrow()
-                        .moveStart(1);
+                        .hideRecordsBefore(1);
             }
 
             Ran whole = at(here, "mirror", "verify", "whole");

@@ -64,7 +64,7 @@ final class MirroredQueuesTest extends MirrorTestBase {
         source.close();
 
         promote(",force:true");
-        target.state().queues().deleteConsumed().join();
+        target.state().retention().deleteFinishedJobsNow().join();
         here.call(
                         "produce",
                         "{partitions:[{topic:'jobs',partition:0,records:[{value:'later',headers:[{key:'x-delay',value:'3600000'}]},{value:'e'}]}]}")
@@ -184,7 +184,7 @@ final class MirroredQueuesTest extends MirrorTestBase {
         QueueCalls.accept(
                 here, "idle", QueueCalls.receive(here, "idle", 4).values().toArray(String[]::new));
 
-        target.state().queues().deleteConsumed().join();
+        target.state().retention().deleteFinishedJobsNow().join();
 
         assertThat(QueueCalls.startOffset(here)).isZero();
     }

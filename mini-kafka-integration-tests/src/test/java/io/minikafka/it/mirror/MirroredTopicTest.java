@@ -121,7 +121,7 @@ final class MirroredTopicTest extends BrokerTestBase {
     }
 
     private long startAfterDeletion() throws IOException {
-        broker().state().queues().deleteConsumed().join();
+        broker().state().retention().deleteFinishedJobsNow().join();
         return QueueCalls.startOffset(client);
     }
 

@@ -76,7 +76,7 @@ final class QueuePowerCutTest extends BrokerTestBase {
         List<String> written = write("new");
         client.call("alterConfigs", "{topics:[{name:'jobs',set:{'retention.consumed.by':'mailers'}}]}")
                 .result();
-        broker().state().queues().deleteConsumed().join();
+        broker().state().retention().deleteFinishedJobsNow().join();
 
         assertThat(QueueCalls.startOffset(client)).isEqualTo(kept);
         assertThat(QueueCalls.receive(client, "mailers", RECORDS).keySet()).containsExactlyElementsOf(written);

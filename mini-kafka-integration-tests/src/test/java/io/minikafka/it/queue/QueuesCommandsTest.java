@@ -77,7 +77,7 @@ final class QueuesCommandsTest extends CliTestBase {
 
         assertThat(ok(run("queues", "create", "printers", "invoices")).out())
                 .endsWith("topic invoices keeps its retention settings, so finishing a record does not delete it;"
-                        + " if only this queue reads the topic, you can change that with"
+                        + " you can change that with"
                         + " mini-kafka configs set invoices retention.consumed.by=printers\n");
 
         ok(run("configs", "set", "invoices", "retention.consumed.by=printers"));

@@ -81,7 +81,7 @@ final class ConsumedRecordsTest extends BrokerTestBase {
     }
 
     private long startAfterDeletion() throws IOException {
-        broker().state().queues().deleteConsumed().join();
+        broker().state().retention().deleteFinishedJobsNow().join();
         return QueueCalls.startOffset(client);
     }
 }

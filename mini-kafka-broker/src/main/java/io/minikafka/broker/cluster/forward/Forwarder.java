@@ -112,7 +112,7 @@ public final class Forwarder implements Forwarding {
         return switch (method) {
             case PRODUCE -> produce(params);
             case FETCH -> fetch(params);
-            case LIST_OFFSETS, DELETE_RECORDS, DESCRIBE_PRODUCERS -> split(byLeader(method, params));
+            case LIST_OFFSETS, DELETE_RECORDS, DESCRIBE_PRODUCERS, DESCRIBE_HOLDS -> split(byLeader(method, params));
             case DESCRIBE_GROUPS, DESCRIBE_QUEUES, DELETE_GROUPS ->
                 split(byCoordinator(method, params, GROUPS, TopicNames.CONSUMER_OFFSETS));
             case DESCRIBE_TRANSACTIONS ->
@@ -206,6 +206,7 @@ public final class Forwarder implements Forwarding {
                     SETTLE_DEAD_LETTERS,
                     COUNT_DEAD_LETTERS,
                     COUNT_JOBS,
+                    LIST_POSITIONS,
                     LOAD_QUEUE,
                     WRITE_QUEUE,
                     RESERVE_WORKER,

@@ -23,18 +23,13 @@ import io.minikafka.broker.http.Route;
 import io.minikafka.broker.http.RpcRoute;
 import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaHandlers;
-import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.PartitionLeaders;
-import io.minikafka.broker.metadata.TopicImage;
-import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.overload.BudgetWatch.Size;
 import io.minikafka.broker.overload.BudgetWatch.Watched;
 import io.minikafka.broker.overload.HeapBudgets;
 import io.minikafka.broker.request.HandlerSet;
 import io.minikafka.broker.rpc.JsonRpc;
 import io.minikafka.broker.security.Access;
-import io.minikafka.broker.topic.JobHold;
-import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.config.GroupSettings;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.DescribeQueues;
@@ -43,8 +38,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -57,13 +50,10 @@ import java.util.stream.Stream;
 public final class QueueFeature implements Feature, Supplier<Queues> {
 
     private final OnDemand<Leader> leader = new OnDemand<>(Leader::new);
-    private final OnDemand<Deletion> deletion = new OnDemand<>(Deletion::new);
     private final OnDemand<Lookup> lookup = new OnDemand<>(Lookup::new);
     private final OnDemand<Counting> counting = new OnDemand<>(Counting::new);
     private volatile Forwarder cluster; // null on a single broker; set before the first request
-    private volatile FeatureContext broker; // set by start, before any other thread but the cleaner calls
-    private volatile CompletableFuture<Void> retained =
-            CompletableFuture.completedFuture(null); // written by the cleaner
+    private volatile FeatureContext broker; // set by start, before any other thread calls
     private EventExecutor owner; // set by start
     private EventExecutor scans; // the same
 
@@ -90,8 +80,6 @@ public final class QueueFeature implements Feature, Supplier<Queues> {
         QueueSamples samples = new QueueSamples(this::describeAll);
         broker.sampler().with(samples);
         broker.metrics().with(samples);
-        broker.metadata().onChange((before, after) -> startDeletionIfUsed(after));
-        startDeletionIfUsed(broker.metadata().image());
     }
 
     @Override
@@ -147,26 +135,6 @@ public final class QueueFeature implements Feature, Supplier<Queues> {
         return lookup.get().store.topics(group);
     }
 
-    /** Deletes finished records at once, for a test that moves the clock. The timer that usually does so runs in real time. */
-    public CompletableFuture<Void> deleteConsumed() {
-        return retained.thenCompose(done -> deletion.ifBuilt()
-                .map(built -> built.records.deleteNow())
-                .orElseGet(() -> CompletableFuture.completedFuture(null)));
-    }
-
-    /** A {@link JobHold.Source}. It leaves out a run before the start, and while the last one waits for coordinators. */
-    public void findHolds(Consumer<Function<Partition, JobHold>> retention) {
-        if (broker != null && retained.isDone()) {
-            MetadataImage image = broker.metadata().image();
-            List<String> queues = image.groupConfigs().queues();
-            if (queues.isEmpty() || image.topic(TopicNames.CONSUMER_OFFSETS).isEmpty()) {
-                retention.accept(partition -> JobHold.NONE);
-            } else {
-                retained = lookup.get().unfinished.find(queues, retention);
-            }
-        }
-    }
-
     private void serveWorkers() {
         broker.dispatcher()
                 .withOnDemand(
@@ -193,17 +161,6 @@ public final class QueueFeature implements Feature, Supplier<Queues> {
                                 .describe(Access.BROKER, ids, broker.groupLag())
                                 .thenCompose(result -> counting.get().jobs.corrected(result))
                                 .thenApply(result -> result.groups));
-    }
-
-    private void startDeletionIfUsed(MetadataImage image) {
-        if (deletion.ifBuilt().isEmpty() && isConsumedByQueues(image)) {
-            deletion.get();
-        }
-    }
-
-    private static boolean isConsumedByQueues(MetadataImage image) {
-        return image.topics().values().stream()
-                .anyMatch(topic -> topic.configs().containsKey(TopicImage.CONSUMED_BY));
     }
 
     // The following are classes of their own so that a broker without queues loads none of the types that they use.
@@ -247,18 +204,6 @@ public final class QueueFeature implements Feature, Supplier<Queues> {
         }
     }
 
-    /** Deletes finished records, once a topic has {@code retention.consumed.by}. */
-    private final class Deletion {
-
-        final ConsumedRecords records;
-
-        Deletion() {
-            records = new ConsumedRecords(
-                    broker.metadata(), broker.registry(), new Links().store(), broker.cleanerThread());
-            records.start(broker.periodic().on(broker.clock().clients()));
-        }
-    }
-
     /** Lets all descriptions of queues share what the leaders have read for them. */
     private final class Counting {
 
@@ -270,11 +215,10 @@ public final class QueueFeature implements Feature, Supplier<Queues> {
                 scans);
     }
 
-    /** Lets all calls of {@link #topicsOf} and {@link #findHolds} share their connections. */
+    /** Lets all calls of {@link #topicsOf} share their connections. */
     private final class Lookup {
 
         final QueueStore store = new Links().store();
-        final UnfinishedJobs unfinished = new UnfinishedJobs(broker, store);
     }
 
     /** Reaches coordinators and leaders. In a cluster, each link has its own connections, so that it waits for no other request. */

@@ -1,6 +1,7 @@
 package io.minikafka.broker.group.model;
 
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.ListPositions;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -10,6 +11,12 @@ public interface StartOffsets {
 
     /** The start offsets in the existing partitions in which the group has begun to read. */
     Map<TopicPartition, GroupOffset> begun();
+
+    /** The existing topics for which the group has state. */
+    Set<String> topics();
+
+    /** States which records of this replica the group holds. */
+    ListPositions.Position positionIn(ListPositions.Replica replica);
 
     /** Stores the start offsets that a mirror has found at its source. Their memory is charged to {@code host}. */
     void copy(List<OffsetChange> changes, String host);

@@ -180,12 +180,7 @@ public record ProduceApi(TopicRegistry topics, BatchWriter writer, TransactionEn
                             request.transactionalId,
                             call.version() < TRANSACTION_V2 ? TransactionVersion.V1 : TransactionVersion.V2);
             this.writes = new PartitionWrites(
-                    writer,
-                    call.client(),
-                    transaction,
-                    request.acks == ACKS_ALL,
-                    ProduceApi::checkFormat,
-                    partitionsOf(request));
+                    writer, call.client(), transaction, request.acks, ProduceApi::checkFormat, partitionsOf(request));
         }
 
         @Override

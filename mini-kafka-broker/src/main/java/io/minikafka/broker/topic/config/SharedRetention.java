@@ -65,7 +65,11 @@ public record SharedRetention(Map<Integer, Map<String, String>> others, long mar
         RetentionConfig total = own.log().retention();
         Optional<RetentionConfig> local = own.localRetention();
         Optional<CompactionConfig> compaction = own.log().compaction().or(() -> compactionOfAll(elsewhere));
+        RetentionConfig set = own.queues().own();
+        RetentionConfig unread = own.queues().unread();
         for (TopicConfig other : elsewhere) {
+            set = longer(set, other.queues().own());
+            unread = longer(unread, other.queues().unread());
             total = longer(total, other.log().retention());
             local = local.map(config -> longer(config, other.localRetention().orElseThrow()));
             compaction = compaction.map(config -> later(config, other.log().compaction()));
@@ -77,7 +81,8 @@ public record SharedRetention(Map<Integer, Map<String, String>> others, long mar
                 own.compression(),
                 own.timestamps(),
                 own.validation(),
-                local.map(this::withMargin));
+                local.map(this::withMargin),
+                new QueueRetention(own.queues().consumedBy(), withMargin(set), withMargin(unread)));
     }
 
     /** If only this broker does not compact, it must still refuse records without a key, which compaction would later remove. */

@@ -59,7 +59,8 @@ public record TopicConfig(
         TopicCompression compression,
         TimestampBounds timestamps,
         Optional<Validation> validation,
-        Optional<RetentionConfig> localRetention) {
+        Optional<RetentionConfig> localRetention,
+        QueueRetention queues) {
     /** What needs the id of a schema, and whether it must also fit that schema. */
     public record Validation(boolean keys, boolean values, boolean content) {}
 
@@ -68,6 +69,9 @@ public record TopicConfig(
 
     /** The interval of flush policy {@code interval} if {@code flush.ms} has no limit. */
     private static final long FLUSH_INTERVAL_MS = 1000;
+
+    /** A tiny size limit must not make a file for each batch. */
+    private static final int MIN_DERIVED_SEGMENT_BYTES = 1 << 20;
 
     /** The configs of a topic: those whose default is a setting of the broker, and then the rest. */
     public static final List<Key<?>> KEYS = keys(TopicSetting::topicKey, TopicOnlyConfigs.KEYS);
@@ -114,7 +118,7 @@ public record TopicConfig(
             requireFewGroups(settings.get(TopicOnlyConfigs.CONSUMED_BY));
             requireValidationFits(settings);
             requireDeadLettersKept(settings);
-            return of(settings, false);
+            return of(settings, queues(settings, configs, defaults), false);
         } catch (ConfigException e) {
             throw e.refusal("topic " + topic);
         }
@@ -122,7 +126,8 @@ public record TopicConfig(
 
     /** The same for configs that are in the metadata. They were checked, but the defaults may have changed since. */
     public static TopicConfig ofStored(Map<String, String> configs, Map<String, String> defaults, boolean isInternal) {
-        return of(parse(configs, defaults), isInternal);
+        Settings settings = parse(configs, defaults);
+        return of(settings, queues(settings, configs, defaults), isInternal);
     }
 
     static Settings parse(Map<String, String> configs, Map<String, String> defaults) {
@@ -196,10 +201,10 @@ public record TopicConfig(
         return policy.contains(COMPACT) && !policy.contains(DELETE);
     }
 
-    private static TopicConfig of(Settings settings, boolean isInternal) {
+    private static TopicConfig of(Settings settings, QueueRetention queues, boolean isInternal) {
         boolean isTiered = settings.get(TopicOnlyConfigs.REMOTE_STORAGE) && !isInternal;
         LogConfig log = new LogConfig(
-                settings.get(SEGMENT_BYTES.topicKey()),
+                segmentBytes(settings),
                 settings.get(SEGMENT_MS.topicKey()),
                 settings.get(INDEX_INTERVAL_BYTES.topicKey()),
                 Math.max(LogConfig.MIN_INDEX_BYTES, settings.get(SEGMENT_INDEX_BYTES.topicKey())),
@@ -220,7 +225,33 @@ public record TopicConfig(
                 compression(settings),
                 timestamps,
                 validation(settings),
-                isTiered ? Optional.of(TieringConfigs.localRetention(settings, log.retention())) : Optional.empty());
+                isTiered ? Optional.of(TieringConfigs.localRetention(settings, log.retention())) : Optional.empty(),
+                queues);
+    }
+
+    /** Retention deletes whole segments, so a size limit needs several of them. */
+    private static int segmentBytes(Settings settings) {
+        long limit = retention(settings).retentionBytes();
+        int configured = settings.get(SEGMENT_BYTES.topicKey());
+        return limit < 0 ? configured : (int) Math.min(configured, Math.max(MIN_DERIVED_SEGMENT_BYTES, limit / 4));
+    }
+
+    private static QueueRetention queues(Settings settings, Map<String, String> configs, Map<String, String> defaults) {
+        String ms = RETENTION_MS.topicKey().name();
+        String bytes = RETENTION_BYTES.topicKey().name();
+        RetentionConfig all = retention(settings);
+        RetentionConfig own = new RetentionConfig(
+                configs.containsKey(ms) ? all.retentionMs() : RetentionConfig.UNLIMITED,
+                configs.containsKey(bytes) ? all.retentionBytes() : RetentionConfig.UNLIMITED);
+        List<String> consumedBy = settings.get(TopicOnlyConfigs.CONSUMED_BY);
+        if (consumedBy.isEmpty()) {
+            return new QueueRetention(consumedBy, own, all);
+        }
+        Map<String, String> limited = new HashMap<>(configs);
+        limited.keySet()
+                .removeIf(name ->
+                        (name.equals(ms) && all.retentionMs() < 0) || (name.equals(bytes) && all.retentionBytes() < 0));
+        return new QueueRetention(consumedBy, own, retention(parse(limited, defaults)));
     }
 
     private static Optional<Validation> validation(Settings settings) {

@@ -16,7 +16,7 @@ final class TopicOnlyConfigs {
             Parser.anyNumberOf(Parser.word()),
             "Names of up to " + MAX_CONSUMED_BY
                     + " share groups. A record is deleted once all of these groups have finished it and every"
-                    + " earlier record; retention.ms and retention.bytes still apply");
+                    + " earlier record, unless another group still needs it; retention.ms and retention.bytes still apply");
     static final Key<Boolean> DEAD_LETTERS = new Key<>(
             TopicImage.TAKES_DEAD_LETTERS,
             "false",

@@ -411,8 +411,8 @@ final class ReplicationTest {
             assertThatThrownBy(() -> partition.latestOffset(IsolationLevel.READ_UNCOMMITTED))
                     .satisfies(failure ->
                             assertThat(((BrokerException) failure).code()).isEqualTo(ErrorCode.OFFSET_NOT_AVAILABLE));
-            RetentionManager retention =
-                    new RetentionManager(cluster.broker(2).registry, ImmediateEventExecutor.INSTANCE);
+            RetentionManager retention = new RetentionManager(
+                    cluster.broker(2).registry, null, ImmediateEventExecutor.INSTANCE); // a request ignores holds
             for (long offset : new long[] {2, DeleteRecords.HIGH_WATERMARK}) {
                 assertThatThrownBy(retention.deleteRecords(Access.BROKER, PARTITION, Optional.empty(), offset)::join)
                         .satisfies(failure -> assertThat(

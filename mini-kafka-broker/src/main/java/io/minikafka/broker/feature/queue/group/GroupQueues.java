@@ -1,6 +1,7 @@
 package io.minikafka.broker.feature.queue.group;
 
 import io.minikafka.broker.coordinator.StateRecord;
+import io.minikafka.broker.feature.queue.core.DeadRun;
 import io.minikafka.broker.feature.queue.core.Head;
 import io.minikafka.broker.feature.queue.core.Page;
 import io.minikafka.broker.feature.queue.core.Position;
@@ -18,6 +19,7 @@ import io.minikafka.broker.group.store.GroupContext;
 import io.minikafka.broker.group.store.GroupMemory;
 import io.minikafka.common.QueueCount;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.ListPositions;
 import io.minikafka.common.api.TopicIdPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -118,8 +120,22 @@ final class GroupQueues implements StartOffsets {
                         queues.containsKey(new GroupQueue.Key(id.topicId, 0)) ? Position.at(0) : Position.NOT_BEGUN);
     }
 
-    /** The existing topics for which the group has state. */
-    SortedSet<String> topics() {
+    @Override
+    public ListPositions.Position positionIn(ListPositions.Replica replica) {
+        Position position = position(replica.id);
+        long dead = find(replica.id).stream()
+                .flatMap(queue -> queue.state.pages().stream())
+                .flatMap(page -> page.dead().stream())
+                .filter(run -> run.last() >= replica.logStartOffset)
+                .mapToLong(DeadRun::first)
+                .min()
+                .orElse(-1);
+        return new ListPositions.Position(
+                replica.id.partition, groupId, true, position.start(), position.epoch(), dead);
+    }
+
+    @Override
+    public SortedSet<String> topics() {
         SortedSet<String> names = new TreeSet<>();
         queues.values().stream().filter(queue -> queue.existsIn(topics.get())).forEach(queue -> names.add(queue.topic));
         return names;
