@@ -59,7 +59,7 @@ public final class TransactionsAbort implements Callable<Integer> {
             } else {
                 TopicPartition partition = new PartitionName().convert(target);
                 String what = ofProducer(session, partition);
-                abort(session, what, () -> session.get(session.admin().abortTransaction(partition, producerId)));
+                abort(what, () -> session.get(session.admin().abortTransaction(partition, producerId)));
             }
         }
         return ExitCode.OK;
@@ -75,7 +75,7 @@ public final class TransactionsAbort implements Callable<Integer> {
         AbortTransaction.Request request = AbortTransaction.Request.of(target, transaction.startMs);
         String what = "the transaction of " + target + ", open for " + TransactionQuery.age(transaction.startMs)
                 + " in " + transaction.partitions;
-        abort(session, what, () -> session.retrying(() -> session.call(request)));
+        abort(what, () -> session.retrying(() -> session.call(request)));
     }
 
     private String ofProducer(Session session, TopicPartition partition) {
@@ -92,7 +92,7 @@ public final class TransactionsAbort implements Callable<Integer> {
                 ExitCode.FAILED, what, "mini-kafka transactions list --open-for 0s shows the open ones");
     }
 
-    private void abort(Session session, String what, Runnable request) {
+    private void abort(String what, Runnable request) {
         if (!consent.isDryRun()) {
             consent.ask(streams, "Abort " + what + "?");
             request.run();

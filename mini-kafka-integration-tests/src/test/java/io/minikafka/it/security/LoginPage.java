@@ -12,14 +12,14 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Sends the requests of the console's login page, with the cookies of one browser. It reaches each broker under one name. */
-final class LoginPage {
+public final class LoginPage {
     static final String ORIGIN = "http://localhost";
 
     final Map<String, String> cookies = new HashMap<>();
     InetSocketAddress broker;
     String redirectUri = ORIGIN + "/login";
 
-    LoginPage(InetSocketAddress broker) {
+    public LoginPage(InetSocketAddress broker) {
         this.broker = broker;
     }
 
@@ -45,7 +45,7 @@ final class LoginPage {
         return send("GET", path, "");
     }
 
-    RawHttp.Response post(String path, Map<String, ?> body) throws IOException {
+    public RawHttp.Response post(String path, Map<String, ?> body) throws IOException {
         return send("POST", path, RawClient.JSON.writeValueAsString(body));
     }
 

@@ -17,7 +17,7 @@ final class Answers {
             "|",
             "metadata .*/(brokers|clusterId|controllerId|leader|leaderEpoch|isr|offlineReplicas)",
             "describeGroups .*/(lag|lagMs|verdict|rebalances)",
-            "describeQueues .*/(oldestMs|deadLettered|recounted|state|members)",
+            "describeQueues .*/(oldestMs|deadLettered|processed|recounted|state|members)",
             "describeTransactions .*/(state|producerEpoch|startMs|partitions)", // the open one times out
             "describeMirrors .*/(missing|warnings|obstacles|lastContactMs|offsetsCopiedMs|lag\\w+|lastRecordMs|offsets|groups|groupCount)",
             "read .*'bills'.*read_uncommitted.*/6/transaction", // the same
@@ -59,6 +59,9 @@ final class Answers {
         if (format >= 6) {
             all.ask("offsetFetch", "{groupId:'mailers.redrive',knowsSettled:true}");
         }
+        if (format >= 8) {
+            all.ask("describeSubjects", "{subject:'note'}");
+        }
         return all.answers;
     }
 
@@ -68,6 +71,13 @@ final class Answers {
         all.ask("describeUsers", "{}");
         all.ask("describeAcls", "{}");
         return all.answers;
+    }
+
+    /** The losses that the first broker reports. */
+    static ArrayNode collectLosses(Brokers brokers) {
+        return RawClient.JSON
+                .createArrayNode()
+                .addAll(brokers.call("describeLogDirs", "{}").findValues("losses"));
     }
 
     private void askAboutTopics() {

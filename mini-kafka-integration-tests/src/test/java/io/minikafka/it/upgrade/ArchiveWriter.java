@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
@@ -24,8 +25,8 @@ import java.util.zip.ZipOutputStream;
  * Has the brokers of a release store the {@link SampleData}, kills them, and packs their files for {@link EveryReleaseTest}.
  *
  * <p>Arguments: the release's {@code mini-kafka-broker.jar}, with its other jars beside it; its newest directory format; {@code single} or
- * {@code cluster}; and the archive to write. The archive has the data directories, the bucket of a single broker, and {@code
- * expected.json}.
+ * {@code cluster}; and the archive to write. The archive has the data directories, the bucket, and {@code expected.json}.
+ * The certificate in it names the machine, so run this with a host name and a network of its own.
  */
 public final class ArchiveWriter {
     /** The metadata of a cluster has them. No test takes these ports otherwise. */
@@ -33,6 +34,8 @@ public final class ArchiveWriter {
 
     /** Stands for the directory of the archive in its JSON files. */
     static final String DIRECTORY = "/UNPACKED";
+
+    static final String RESTORED = "restored-by-release";
 
     private static final int SOURCE_PORT = 11394;
 
@@ -52,16 +55,16 @@ public final class ArchiveWriter {
             ArchiveWriter writer = new ArchiveWriter(List.of("-jar", args[0]), Integer.parseInt(args[1]), work);
             writer.write(args[2].equals("cluster") ? PORTS : PORTS.subList(0, 1));
             writer.pack(Path.of(args[3]));
-        } catch (IOException | RuntimeException | AssertionError e) {
+        } catch (IOException | InterruptedException | RuntimeException | AssertionError e) {
             e.printStackTrace();
             System.exit(1);
         }
         System.exit(0); // the clients are still open
     }
 
-    private void write(List<Integer> ports) throws IOException {
+    private void write(List<Integer> ports) throws IOException, InterruptedException {
         int[] ids = IntStream.rangeClosed(1, ports.size()).toArray();
-        boolean hasBucket = format >= 4 && ids.length == 1;
+        boolean hasBucket = format >= (ids.length == 1 ? 4 : 8);
         Brokers brokers = new Brokers(ports);
         SampleData data = new SampleData(brokers, format);
         ObjectNode expected = RawClient.JSON.createObjectNode();
@@ -84,6 +87,10 @@ public final class ArchiveWriter {
             IntStream.of(ids).forEach(cluster::stop);
             cluster.set("log.flush.offset.checkpoint.interval.ms=3600000"); // keeps the journal
             cluster.start(program, ids);
+            if (format >= 8 && ids.length > 1) { // the metadata log gets a record that takes a broker out of all ISRs
+                cluster.stop(2);
+                cluster.start(program, 2);
+            }
             data.writeSecondPart();
             if (format >= 5) {
                 brokers.call("alterConfigs", "{brokers:[{set:{'deletion.paused':'true'}}]}");
@@ -92,7 +99,14 @@ public final class ArchiveWriter {
                 brokers.call("saveBucket", "{}");
             }
             expected.set("answers", Answers.collect(brokers, format));
+            if (format >= 8) {
+                expected.set("losses", Answers.collectLosses(brokers));
+                assertThat(expected.get("losses")).isNotEmpty();
+            }
             cluster.killAll();
+        }
+        if (format >= 8 && ids.length == 1) {
+            restore();
         }
         if (format >= 5 && ids.length == 1) {
             expected.set("syncedBytes", syncedBytes(work.resolve("broker-1")));
@@ -101,18 +115,46 @@ public final class ArchiveWriter {
     }
 
     /** Broker 1 begins alone, also if it then founds a cluster. */
-    private JsonNode writeSecurity() {
+    private JsonNode writeSecurity() throws IOException {
         List<Integer> port = PORTS.subList(0, 1);
         try (ProcessCluster alone = new ProcessCluster(work, port)) {
             configure(alone, 1, false);
             alone.set("authentication=required", "authorization=acl", "admin.password=" + SampleData.PASSWORD);
+            if (format >= 8) {
+                alone.set("tls=auto", "tls.required=false");
+            }
             alone.start(program, 1);
             Brokers admin = new Brokers(port).as("admin", SampleData.PASSWORD);
             new SampleData(admin, format).writeSecurity();
             JsonNode answers = Answers.collectSecurity(admin);
-            alone.stop(1);
+            if (format >= 8) {
+                loseRecord(admin, alone);
+            } else {
+                alone.stop(1);
+            }
             return answers;
         }
+    }
+
+    /** Stops the broker, and cuts a record off a segment, so that the next start stores a loss. */
+    private void loseRecord(Brokers admin, ProcessCluster alone) throws IOException {
+        Path segment = work.resolve("broker-1/lossy-0/00000000000000000000.log");
+        new SampleData(admin, format).createTopic("lossy", 1, "");
+        admin.produce("lossy", 0, "{value:'kept'}");
+        byte[] kept = Files.readAllBytes(segment);
+        admin.produce("lossy", 0, "{value:'lost'}");
+        alone.stop(1);
+        Files.write(segment, kept);
+    }
+
+    /** The release restores its own backup into the directory {@link #RESTORED}. */
+    private void restore() throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of("java"));
+        command.addAll(program);
+        command.addAll(List.of(
+                "restore", "--copy", "--data-dir", work.resolve(RESTORED).toString()));
+        command.addAll(List.of("--set", "bucket.url=" + work.resolve("bucket").toUri()));
+        assertThat(new ProcessBuilder(command).inheritIO().start().waitFor()).isZero();
     }
 
     private void configure(ProcessCluster cluster, int size, boolean hasBucket) {
@@ -124,7 +166,7 @@ public final class ArchiveWriter {
         if (format >= 3 && size == 3) {
             cluster.node(3).set("process.roles=controller");
         }
-        if (format >= 5) {
+        if (format >= 5 && format < 8) { // later releases always have a journal
             cluster.set("log.flush.policy=commit", "log.journal.min.partitions=1");
         }
         if (hasBucket) {

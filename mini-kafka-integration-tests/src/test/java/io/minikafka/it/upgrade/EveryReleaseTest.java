@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minikafka.admin.Admin;
+import io.minikafka.admin.MiniKafkaAdmin;
 import io.minikafka.broker.Broker;
 import io.minikafka.broker.feature.bucket.restore.RestoreCommand;
 import io.minikafka.doubles.RawClient;
@@ -35,7 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class EveryReleaseTest {
     /** The commits of all releases. The newest directory format of each is its position, counted from 1. */
     private static final List<String> RELEASES =
-            List.of("7656b21", "26a612fe", "8d47a080", "9a2d52a28", "64e12db1c", "10bf9b7b0", "f6f128350");
+            List.of("7656b21", "26a612fe", "8d47a080", "9a2d52a28", "64e12db1c", "10bf9b7b0", "f6f128350", "99d5e49a1");
 
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
 
@@ -63,6 +66,11 @@ final class EveryReleaseTest {
 
     static List<String> withJournals() {
         return RELEASES.subList(4, RELEASES.size());
+    }
+
+    /** Their archives also have a restored directory, a certificate, a loss, and the bucket of the cluster. */
+    static List<String> withRestores() {
+        return RELEASES.subList(7, RELEASES.size());
     }
 
     @ParameterizedTest
@@ -93,10 +101,7 @@ final class EveryReleaseTest {
     @ParameterizedTest
     @MethodSource("withBuckets")
     void aBucketIsRestored(String release) throws Exception {
-        JsonNode expected = unpack(release + "-single.zip");
-        // The bucket also has the records that compaction removed after they were saved.
-        ((ArrayNode) expected.get("answers"))
-                .removeIf(answer -> answer.get("params").asText().startsWith("{topic:'prices'"));
+        JsonNode expected = afterRestore(unpack(release + "-single.zip"));
         if (format(release) == 4) { // it saved no settings, so the restore pauses deletion
             expected.get("answers").findValues("broker").stream()
                     .filter(list -> list.isArray() && !list.isEmpty())
@@ -106,6 +111,64 @@ final class EveryReleaseTest {
                             .put("value", "true")
                             .put("source", "dynamic"));
         }
+
+        assertWhole(release, expected, restore());
+    }
+
+    @ParameterizedTest
+    @MethodSource("withRestores")
+    void theBucketOfAClusterIsRestored(String release) throws Exception {
+        JsonNode expected = afterRestore(unpack(release + "-cluster.zip"));
+        for (JsonNode answer : expected.get("answers")) { // one broker has all replicas now
+            for (String field : List.of("replicas", "replicationFactor")) {
+                answer.findParents(field).forEach(parent -> ((ObjectNode) parent).remove(field));
+            }
+        }
+
+        assertWhole(release, expected, restore());
+    }
+
+    @ParameterizedTest
+    @MethodSource("withRestores")
+    void aDirectoryThatTheReleaseHasRestoredOpens(String release) throws Exception {
+        JsonNode expected = afterRestore(unpack(release + "-single.zip"));
+        settings.removeIf(setting -> setting.startsWith("bucket."));
+        ((ArrayNode) expected.get("answers")) // a copy has no tiered topics, and nothing in it expires
+                .removeIf(answer -> answer.get("method").asText().matches("metadata|describeConfigs"));
+
+        assertWhole(release, expected, folder.resolve(ArchiveWriter.RESTORED));
+    }
+
+    @ParameterizedTest
+    @MethodSource("withRestores")
+    void theGeneratedCertificateIsKept(String release) throws Exception {
+        unpack(release + "-single.zip");
+        Path certificate = folder.resolve("broker-1/tls/broker.pem");
+        String trusted = Files.readString(certificate);
+        settings.add("tls=auto");
+
+        try (Broker broker = TestBroker.start(folder.resolve("broker-1"), settings.toArray(String[]::new));
+                Admin admin = new MiniKafkaAdmin(Map.of(
+                        "bootstrap.servers",
+                        "127.0.0.1:" + broker.address().getPort(),
+                        "security.protocol",
+                        "SSL",
+                        "ssl.truststore.type",
+                        "PEM",
+                        "ssl.truststore.certificates",
+                        trusted))) {
+            assertThat(admin.rpc("metadata", "{}").join()).contains("orders");
+        }
+    }
+
+    /** A bucket has no reports of losses, but it has the records that compaction removed after they were saved. */
+    private static JsonNode afterRestore(JsonNode expected) {
+        ((ArrayNode) expected.get("answers"))
+                .removeIf(answer -> answer.get("params").asText().startsWith("{topic:'prices'"));
+        return ((ObjectNode) expected).without("losses");
+    }
+
+    private Path restore() {
         Path data = folder.resolve("restored");
         List<String> words =
                 new ArrayList<>(List.of("--take-over", "--ignore-environment", "--data-dir", data.toString()));
@@ -113,8 +176,7 @@ final class EveryReleaseTest {
 
         assertThat(RestoreCommand.run(words.toArray(String[]::new), System.out, System.err))
                 .isZero();
-
-        assertWhole(release, expected, data);
+        return data;
     }
 
     @ParameterizedTest
@@ -133,6 +195,7 @@ final class EveryReleaseTest {
 
             Brokers brokers = new Brokers(ArchiveWriter.PORTS);
             Answers.assertSame(expected.get("answers"), brokers);
+            assertThat(Answers.collectLosses(brokers)).containsAll(expected.path("losses"));
             assertWorkGoesOn(format(release), brokers);
         }
     }
@@ -141,7 +204,8 @@ final class EveryReleaseTest {
         try (Broker broker = TestBroker.start(data, settings.toArray(String[]::new))) {
             Brokers brokers = new Brokers(List.of(broker.address().getPort()));
             Answers.assertSame(expected.get("answers"), brokers);
-            assertThat(brokers.call("describeLogDirs", "{}").findValues("loss")).isEmpty();
+            assertThat(Answers.collectLosses(brokers)).containsExactlyElementsOf(expected.path("losses"));
+            assertThat(brokers.call("describeLogDirs", "{}").findValues("loss")).hasSameSizeAs(expected.path("losses"));
             assertWorkGoesOn(format(release), brokers);
         }
         if (format(release) >= 2) {

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.minikafka.it.security.LoginPage;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -79,7 +81,7 @@ record SampleData(Brokers brokers, int format) {
             classic.subscribe(List.of("orders"));
             readAndCommit(classic);
             KafkaConsumer<String, String> regex = consumer("regex", Map.of("group.protocol", "consumer"));
-            regex.subscribe(new SubscriptionPattern("pri.*"));
+            regex.subscribe(new SubscriptionPattern(format >= 8 ? "pri.*|a{1,64}b{1,64}" : "pri.*"));
             readAndCommit(regex);
 
             KafkaProducer<String, String> copier = brokers.producer("copier");
@@ -128,7 +130,7 @@ record SampleData(Brokers brokers, int format) {
     }
 
     /** Needs a broker that requires a login. */
-    void writeSecurity() {
+    void writeSecurity() throws IOException {
         brokers.call("createUser", "{name:'ann',read:['bills'],groups:['billing'],password:'%s'}", PASSWORD);
         brokers.call("createToken", "{user:'ann'}");
         brokers.call("alterQuotas", "{changes:[{user:'ann',set:{producer_byte_rate:1000000}}]}");
@@ -137,6 +139,14 @@ record SampleData(Brokers brokers, int format) {
         brokers.call("createAcls", acl, "User:ann");
         if (format >= 7) {
             brokers.call("createAcls", acl, "Group:interns");
+        }
+        if (format >= 8) {
+            LoginPage page = new LoginPage(new InetSocketAddress(
+                    InetAddress.getLoopbackAddress(), brokers.ports().get(0)));
+            assertThat(page.post("/login", Map.of("user", "ann", "password", PASSWORD))
+                            .status())
+                    .isLessThan(300);
+            assertThat(page.post("/logout", Map.of()).status()).isEqualTo(204);
         }
     }
 
@@ -190,6 +200,9 @@ record SampleData(Brokers brokers, int format) {
                 "PROTOBUF",
                 "syntax = 'proto3'; message Stock { map<string, int32> counts = 1; message Shelf { string name = 1; } }",
                 "");
+        if (format >= 8) {
+            brokers.call("alterSubjects", "{subject:'note',compatibilityPolicy:'LENIENT'}");
+        }
         register("former", "JSON", "{'type':'string'}", "");
         brokers.call("deleteSchemas", "{subject:'former'}");
         brokers.call("alterSubjects", "{subject:'item',compatibility:'FULL'%s}", format >= 4 ? ",normalize:true" : "");

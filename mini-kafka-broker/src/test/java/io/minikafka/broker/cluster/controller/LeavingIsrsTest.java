@@ -133,7 +133,7 @@ final class LeavingIsrsTest {
                 Draft draft = new Draft(image, 0);
                 Controller controller = new Controller(1000, ElectionConfig.DEFAULT);
                 for (int requests = 1 + random.nextInt(3); requests > 0; requests--) {
-                    catchThrowableOfType(
+                    var _ = catchThrowableOfType( // a refusal changes nothing
                             BrokerException.class, () -> someRequest(random).decide(controller, draft));
                 }
                 draft.electLeaders();
