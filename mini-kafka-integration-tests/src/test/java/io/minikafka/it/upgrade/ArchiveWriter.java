@@ -190,7 +190,7 @@ public final class ArchiveWriter {
         }
     }
 
-    /** For each segment that the journal extends, its size without those batches. A power failure can cut it back to that. */
+    /** For each segment that the journal extends, its size without those batches, or -1 if it creates it. A power failure can cut it back to that. */
     private static ObjectNode syncedBytes(Path data) throws IOException {
         ObjectNode sizes = RawClient.JSON.createObjectNode();
         try (Stream<Path> files = Files.list(data.resolve("journal"))) {

@@ -89,6 +89,10 @@ final class EveryReleaseTest {
         Path data = folder.resolve("broker-1");
         assertThat(expected.get("syncedBytes")).isNotEmpty();
         for (Map.Entry<String, JsonNode> segment : expected.get("syncedBytes").properties()) {
+            if (segment.getValue().asLong() < 0) {
+                Files.delete(data.resolve(segment.getKey()));
+                continue;
+            }
             try (FileChannel file = FileChannel.open(data.resolve(segment.getKey()), StandardOpenOption.WRITE)) {
                 assertThat(file.size()).isGreaterThan(segment.getValue().asLong());
                 file.truncate(segment.getValue().asLong());
