@@ -380,6 +380,10 @@ public final class LeaderRole implements PartitionRole {
         return highWatermark.offset();
     }
 
+    String topicId() {
+        return partition.topicId();
+    }
+
     HighWatermark known() {
         return highWatermark;
     }

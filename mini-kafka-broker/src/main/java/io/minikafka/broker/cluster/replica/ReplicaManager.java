@@ -21,6 +21,7 @@ import io.minikafka.common.error.ErrorCode;
 import io.netty.channel.EventLoopGroup;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -35,6 +36,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -61,7 +63,7 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
     private final ReplicaChecks checks = new ReplicaChecks(leaders.values());
     private final ReplicationThrottle leaderThrottle;
     private final ReplicationThrottle followerThrottle;
-    private Map<TopicPartition, HighWatermark> stored; // by the last process; for the first image
+    private HighWatermarks.Checkpoint stored; // by the last process; for the first image
     private boolean lacksCheckpoints; // the same
     private boolean lostLastWrites; // the same
 
@@ -85,13 +87,13 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
         this.followerThrottle = new ReplicationThrottle(
                 DynamicKeys.FOLLOWER_RATE, ThrottledReplicas.FOLLOWERS, context.brokerId(), context.nowMs());
         this.stored = checkpoint.load();
-        this.lacksCheckpoints = stored.isEmpty() && logs.hasLostRecoveryPoints();
+        this.lacksCheckpoints = stored.known().isEmpty() && logs.hasLostRecoveryPoints();
     }
 
     @Override
     public void apply(MetadataImage next) {
         if (!image.equals(MetadataImage.EMPTY)) {
-            stored = Map.of(); // what comes from now on are new replicas
+            stored = HighWatermarks.Checkpoint.EMPTY; // what comes from now on are new replicas
             lacksCheckpoints = false;
             lostLastWrites = false;
         }
@@ -222,7 +224,7 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
             follower.copyWith(Optional.empty());
             return follower.end();
         }
-        HighWatermark known = stored.getOrDefault(replica.id(), HighWatermark.NONE);
+        HighWatermark known = stored.of(replica.id(), replica.topicId());
         boolean cannotTell = lacksCheckpoints && replica.log().damage().isReplicated();
         if (cannotTell
                 || (lostLastWrites && !replica.log().config().flush().syncsEachCommit())
@@ -250,6 +252,7 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
                                 ErrorCode.NOT_LEADER_OR_FOLLOWER, replica.id() + " is not on this broker any more"))
                 .join();
         markedLosses.remove(replica.id());
+        lostTails.remove(replica.id()); // a new topic may get this name
     }
 
     @Override
@@ -378,10 +381,20 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
     /** Stores the high watermarks if they have changed. To be called from time to time, on one thread that may wait for the disk. */
     public void checkpoint() {
         Map<TopicPartition, HighWatermark> now = new HashMap<>();
-        leaders.forEach((id, leader) -> now.put(id, leader.known()));
-        followers.forEach((id, follower) -> now.put(id, follower.known()));
+        Set<String> topicIds = new HashSet<>();
+        leaders.forEach((id, leader) -> {
+            now.put(id, leader.known());
+            topicIds.add(leader.topicId());
+        });
+        followers.forEach((id, follower) -> {
+            now.put(id, follower.known());
+            topicIds.add(follower.topicId());
+        });
         now.putAll(lostTails); // if the broker stops before the controller knows, the next start has to notice it again
-        checkpoint.store(now);
+        lostTails.keySet().stream() // such a replica may be between two roles
+                .flatMap(id -> Stream.ofNullable(image.topics().get(id.topic())))
+                .forEach(topic -> topicIds.add(topic.topicId()));
+        checkpoint.store(new HighWatermarks.Checkpoint(now, topicIds));
         markedLosses.removeIf(id -> !lostTails.containsKey(id) && isForgotten(id));
     }
 

@@ -2,6 +2,7 @@ package io.minikafka.broker.cluster.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.broker.cluster.replica.HighWatermarks.Checkpoint;
 import io.minikafka.broker.disk.Checkpoints;
 import io.minikafka.broker.log.CapturedLog;
 import io.minikafka.broker.storage.DataFolder;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,18 +25,21 @@ final class HighWatermarksTest {
         HighWatermark known = new HighWatermark(7, 3);
         try (DataFolder folder = DataFolder.open(data, 1, FileSystem.local())) {
             new HighWatermarks(folder)
-                    .store(Map.of(
-                            new TopicPartition("orders", 0),
-                            known,
-                            new TopicPartition("orders", 1),
-                            HighWatermark.NONE));
+                    .store(new Checkpoint(
+                            Map.of(
+                                    new TopicPartition("orders", 0),
+                                    known,
+                                    new TopicPartition("orders", 1),
+                                    HighWatermark.NONE),
+                            Set.of("a")));
 
-            assertThat(new HighWatermarks(folder).load()).isEqualTo(Map.of(new TopicPartition("orders", 0), known));
+            assertThat(new HighWatermarks(folder).load())
+                    .isEqualTo(new Checkpoint(Map.of(new TopicPartition("orders", 0), known), Set.of("a")));
         }
         assertThat(Files.readString(data.resolve("replication-offset-checkpoint")))
                 .isEqualTo(Checkpoints.of("orders 0 7"));
         assertThat(Files.readString(data.resolve("replication-epoch-checkpoint")))
-                .isEqualTo(Checkpoints.of("orders 0 3"));
+                .isEqualTo(Checkpoints.of("!id:a 0 0", "orders 0 3"));
     }
 
     @Test
@@ -43,7 +48,7 @@ final class HighWatermarksTest {
         Path file = data.resolve("replication-offset-checkpoint");
         try (DataFolder folder = DataFolder.open(data, 1, FileSystem.local());
                 CapturedLog said = new CapturedLog()) {
-            new HighWatermarks(folder).store(stored);
+            new HighWatermarks(folder).store(new Checkpoint(stored, Set.of()));
             byte[] intact = Files.readAllBytes(file);
 
             for (int bit = 0; bit < 8 * "0\n2\norders 0 70\n".length(); bit++) {
@@ -51,13 +56,16 @@ final class HighWatermarksTest {
                 changed[bit / 8] ^= (byte) (1 << (bit % 8));
                 Files.write(file, changed);
 
-                assertThat(new HighWatermarks(folder).load()).as("bit %s", bit).isEmpty();
+                assertThat(new HighWatermarks(folder).load().known())
+                        .as("bit %s", bit)
+                        .isEmpty();
             }
             assertThat(said.warnings()).anyMatch(warning -> warning.contains("its checksum is wrong"));
 
             // As an earlier release writes it again.
             Files.writeString(file, "0\n2\n!checksum 0 1\norders 0 70\n");
-            assertThat(new HighWatermarks(folder).load()).isEqualTo(stored);
+            assertThat(new HighWatermarks(folder).load().of(new TopicPartition("orders", 0), "any id"))
+                    .isEqualTo(new HighWatermark(70, 3));
         }
     }
 }

@@ -128,6 +128,20 @@ final class ReplicaCluster implements AutoCloseable {
         brokers.values().forEach(broker -> broker.apply(image));
     }
 
+    /** Replaces the topic by an empty one of the same name. */
+    synchronized void recreate() {
+        TopicImage old = image.topics().get(PARTITION.topic());
+        TopicImage topic = new TopicImage(
+                old.name(),
+                TopicIds.text(new UUID(1, image.version())),
+                List.of(PartitionImage.create(partition().replicas())),
+                old.replicationFactor(),
+                Map.of(),
+                0);
+        image = new MetadataImage(image.version(), Map.of(topic.name(), topic), Map.of(), 0, SecurityImage.EMPTY);
+        change(partition -> partition);
+    }
+
     /** Lets a mirror have the topic, or releases it. */
     synchronized void mirror(Optional<TopicMirror> mirror) {
         TopicImage topic = image.topics().get(PARTITION.topic()).withMirror(mirror);

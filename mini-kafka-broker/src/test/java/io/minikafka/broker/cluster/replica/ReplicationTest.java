@@ -294,6 +294,21 @@ final class ReplicationTest {
         }
     }
 
+    @Test
+    void theHighWatermarkOfADeletedTopicDoesNotApplyToANewOneOfItsName() throws Exception {
+        try (ReplicaCluster cluster = new ReplicaCluster(path, LAG, Map.of(), 1, 2)) {
+            cluster.append(1, "a", "b");
+            cluster.awaitCommitted(2, 1, 2);
+            cluster.kill(2);
+            assertThat(path.resolve("broker-2/replication-offset-checkpoint"))
+                    .content()
+                    .contains("orders 0 2");
+            cluster.recreate();
+
+            assertThat(cluster.start(2).lostTails()).isEmpty();
+        }
+    }
+
     private List<Path> segments(int broker) throws IOException {
         try (Stream<Path> files = Files.list(path.resolve("broker-" + broker + "/orders-0"))) {
             return files.filter(file -> file.toString().endsWith(".log"))
