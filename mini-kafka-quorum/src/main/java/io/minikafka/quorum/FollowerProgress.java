@@ -51,6 +51,10 @@ final class FollowerProgress {
         return lagging;
     }
 
+    boolean areAllVoters() {
+        return followers().stream().allMatch(follower -> division.getRaftConf().getPeer(id(follower)) != null);
+    }
+
     private List<ServerRpcProto> followers() {
         return division.getInfo().isLeader()
                 ? division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList()

@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
 final class RatisLog implements QuorumLog {
     private static final Logger LOG = LoggerFactory.getLogger(RatisLog.class);
 
-    private static final long RESIGN_TIMEOUT_MS = 2000;
+    static final long RESIGN_TIMEOUT_MS = 2000;
 
     private final RaftServer server;
     private final RaftServer.Division division;
@@ -135,6 +135,11 @@ final class RatisLog implements QuorumLog {
     @Override
     public Set<Integer> laggingVoters() {
         return followers.lagging();
+    }
+
+    @Override
+    public Map<Integer, String> missingVotes() {
+        return connections.missingVotes();
     }
 
     /** The voters before a change are needed until it is complete. If the controller dies earlier, it may be unknown to all others. */

@@ -104,11 +104,12 @@ public final class RatisOpener implements QuorumLog.Opener {
     }
 
     /** With a key, both ends of each connection have to show it. Ratis would prefer a native library, which is not there. */
-    private static Parameters parameters(QuorumLog.Place place, DurableNames names) {
+    private static Parameters parameters(QuorumLog.Place place, RatisStateMachine metadata) {
         Parameters parameters = new Parameters();
         GrpcConfigKeys.Server.setServicesCustomizer(
                 parameters,
-                (server, services) -> server.intercept(names)
+                (server, services) -> server.intercept(metadata.names)
+                        .intercept(new ChangingVoter(metadata))
                         .intercept(new LiveControllerCheck())
                         .intercept(new AddresseeCheck(Voters.id(place.brokerId())))
                         .keepAliveTime(PING_AFTER_MS, TimeUnit.MILLISECONDS)
@@ -137,14 +138,14 @@ public final class RatisOpener implements QuorumLog.Opener {
                     .setServerId(Voters.id(place.brokerId()))
                     .setGroup(group)
                     .setProperties(settings)
-                    .setParameters(parameters(place, metadata.names))
+                    .setParameters(parameters(place, metadata))
                     .setStateMachine(metadata)
                     .setOption(RaftStorage.StartupOption.RECOVER)
                     .build();
             server.start();
             RaftServer.Division division = server.getDivision(group.getGroupId());
             FollowerProgress followers = new FollowerProgress(division);
-            VoterConnections connections = new VoterConnections(server, division, followers);
+            VoterConnections connections = new VoterConnections(server, division, followers, metadata::leave);
             connections.start();
             return new RatisLog(server, division, metadata, connections, followers);
         } finally {

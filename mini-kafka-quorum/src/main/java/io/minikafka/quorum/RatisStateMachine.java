@@ -22,11 +22,13 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
+import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.RaftStorage;
@@ -51,8 +53,8 @@ final class RatisStateMachine extends BaseStateMachine {
     /** The place of the first image of a cluster, before all entries. */
     private static final TermIndex BEFORE_ALL = TermIndex.valueOf(0, 0);
 
-    /** How long it takes at most until Ratis says whether it has ended because this broker is no longer a voter. */
-    private static final int REMOVAL_SECONDS = 5;
+    /** How long it takes at most until Ratis says whether it has ended because of a change of the voters. */
+    private static final int REMOVAL_SECONDS = 10;
 
     /** A voter has time for that when it has joined, or has a new controller. */
     private static final long PREPARE_MS = 500;
@@ -69,8 +71,7 @@ final class RatisStateMachine extends BaseStateMachine {
     private boolean controls; // only for the calls of the listener
     private final AtomicBoolean ended = new AtomicBoolean(); // as far as the listener knows
     private final AtomicBoolean prepares = new AtomicBoolean(); // the next election
-    private volatile boolean isVoter = true; // as far as this voter knows; written by the thread that applies entries
-    private volatile List<RaftPeer> voters = List.of(); // the same
+    private volatile List<RaftPeer> voters = List.of(); // written by the thread that applies entries
 
     /**
      * @param place of the log
@@ -95,6 +96,10 @@ final class RatisStateMachine extends BaseStateMachine {
     /** Where a voter of this cluster waits to be registered. */
     Optional<InetSocketAddress> newAddress(String target) {
         return Voters.isOf(getGroupId(), target) ? newAddresses.apply(Voters.brokerId(target)) : Optional.empty();
+    }
+
+    RaftServer.Division division() throws IOException {
+        return getServer().join().getDivision(getGroupId());
     }
 
     long version() {
@@ -208,7 +213,7 @@ final class RatisStateMachine extends BaseStateMachine {
     @Override
     public void notifyLeaderReady() {
         calls.call(listener -> {
-            if (!controls && isLeader()) {
+            if (!controls && takesOffice()) {
                 controls = true;
                 Rehearsal.skip();
                 listener.controls();
@@ -217,9 +222,20 @@ final class RatisStateMachine extends BaseStateMachine {
         });
     }
 
-    private boolean isLeader() {
+    /**
+     * A leader whose first entry completes a removal keeps the removed voter as its follower, and could never add it again. So it steps
+     * down, and the next one is the controller.
+     */
+    private boolean takesOffice() {
         try {
-            return getServer().join().getDivision(getGroupId()).getInfo().isLeaderReady();
+            RaftServer.Division division = division();
+            if (new FollowerProgress(division).areAllVoters()) {
+                return division.getInfo().isLeaderReady();
+            }
+            division.getRaftServer()
+                    .transferLeadershipAsync(new TransferLeadershipRequest(
+                            ClientId.randomId(), getId(), getGroupId(), 0, null, RatisLog.RESIGN_TIMEOUT_MS));
+            return false;
         } catch (IOException e) {
             return false; // the log has ended
         }
@@ -238,7 +254,6 @@ final class RatisStateMachine extends BaseStateMachine {
     /** Also called for what another voter has decided, and when the entries of the log are read again. */
     @Override
     public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto decided) {
-        isVoter = decided.getPeersList().stream().anyMatch(peer -> peer.getId().equals(getId().toByteString()));
         voters = ProtoUtils.toRaftPeers(
                 decided.getOldPeersCount() > 0 ? decided.getOldPeersList() : decided.getPeersList());
         prepareElection();
@@ -298,19 +313,28 @@ final class RatisStateMachine extends BaseStateMachine {
     @Override
     public void close() {
         VoterAddresses.remove(this);
-        if (isVoter) {
-            CompletableFuture.delayedExecutor(REMOVAL_SECONDS, TimeUnit.SECONDS)
-                    .execute(() -> end(listener -> listener.failed("Ratis has closed it, and logged why")));
-        } else {
-            end(QuorumLog.Listener::removed);
-        }
+        CompletableFuture.delayedExecutor(REMOVAL_SECONDS, TimeUnit.SECONDS)
+                .execute(() -> end(listener -> listener.failed("Ratis has closed it, and logged why")));
     }
 
-    /** Another voter has told this one that it was removed, if Ratis does not close everything. */
+    /** Unless Ratis closes everything, it takes this voter for removed. It does so as soon as an undecided entry says that. */
     @Override
     public void notifyServerShutdown(RoleInfoProto role, boolean everything) {
         if (!everything) {
-            end(QuorumLog.Listener::removed);
+            leave();
+        }
+    }
+
+    /** Ends the log, and then asks whether it is still needed. In this order, no controller can add the voter again meanwhile. */
+    void leave() {
+        try {
+            RaftServer.Division division = division();
+            division.close();
+            TrialVotes.isRemoved(division, getLastAppliedTermIndex().getTerm())
+                    .thenAccept(isRemoved ->
+                            end(isRemoved ? QuorumLog.Listener::removed : QuorumLog.Listener::interrupted));
+        } catch (IOException e) {
+            LOG.debug("The log has ended: {}", e.toString());
         }
     }
 

@@ -6,6 +6,7 @@ import io.minikafka.broker.storage.FileSystem;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
@@ -35,6 +36,12 @@ final class Snapshots extends SimpleStateMachineStorage {
     @Override
     public void init(RaftStorage storage) throws IOException {
         Path folder = storage.getStorageDir().getStateMachineDir().toPath();
+        if (!files.exists(folder)) { // a crash after Ratis has moved it aside for a received snapshot
+            Optional<Path> aside = files.list(folder.getParent()).stream()
+                    .filter(other -> other.toString().startsWith(folder + ".tmp")) // a time follows
+                    .max(Path::compareTo);
+            files.rename(aside.orElseThrow(() -> new NoSuchFileException(folder.toString())), folder);
+        }
         List<Path> all = snapshots(folder);
         for (Path snapshot : all) {
             if (!isIntact(snapshot)) {

@@ -30,6 +30,9 @@ import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
  * <p>Threads: any. Each request waits on a thread of its own.
  */
 final class TrialVotes {
+    /** No candidate has this term. */
+    static final long PROBE_TERM = 0;
+
     private static final int MAX_ATTEMPTS = 10;
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final AtomicInteger THREAD_COUNT = new AtomicInteger();
@@ -73,12 +76,27 @@ final class TrialVotes {
     }
 
     /**
-     * Completes with whether the other voter answers in time. The request names an empty log, so it is refused: a vote that is
+     * Fails unless the other voter answers in time. The request names an empty log, so it is refused: a vote that is
      * granted would put off the other's own election.
      */
-    static CompletableFuture<Boolean> probe(RaftServer server, RaftServer.Division division, RaftPeerId other) {
-        return CompletableFuture.supplyAsync(() -> ask(server, division, other, 0, TermIndex.INITIAL_VALUE, 0), THREADS)
-                .handle((answer, failure) -> failure == null);
+    static CompletableFuture<RequestVoteReplyProto> probe(RaftServer.Division division, RaftPeerId other) {
+        return CompletableFuture.supplyAsync(
+                () -> ask(division.getRaftServer(), division, other, PROBE_TERM, TermIndex.INITIAL_VALUE, 0), THREADS);
+    }
+
+    /**
+     * Completes with whether a controller says that the decided voters do not include this one, and that it does not add it.
+     *
+     * @param term a controller of an earlier one has been replaced, and does not know
+     */
+    static CompletableFuture<Boolean> isRemoved(RaftServer.Division division, long term) {
+        return division.getRaftConf().getAllPeers().stream()
+                .map(RaftPeer::getId)
+                .filter(other -> !other.equals(division.getId()))
+                .map(other -> probe(division, other)
+                        .handle((answer, failure) ->
+                                failure == null && answer.getShouldShutdown() && answer.getTerm() >= term))
+                .reduce(CompletableFuture.completedFuture(false), (a, b) -> a.thenCombine(b, Boolean::logicalOr));
     }
 
     /** The other voter may notice a moment later that the controller has ended. */

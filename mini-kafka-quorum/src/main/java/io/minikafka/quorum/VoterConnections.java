@@ -2,22 +2,31 @@ package io.minikafka.quorum;
 
 import java.io.IOException;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.apache.ratis.grpc.GrpcUtil;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.exceptions.ServerNotReadyException;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Has Ratis connect again to a voter that does not answer, or that has another address. gRPC keeps a dead connection until TCP
  * gives up, and pauses for up to two minutes after failures. Ratis has no setting for gRPC's pings,
- * so a quiet connection is checked with {@link TrialVotes#probe}.
+ * so a quiet connection is checked with {@link TrialVotes#probe}. The answers also tell which votes are missing, and whether this voter
+ * was removed while it was down.
  *
  * <p>Threads: one of its own, because lookups wait.
  */
@@ -37,7 +46,9 @@ final class VoterConnections implements AutoCloseable {
     private final RaftServer server;
     private final RaftServer.Division division;
     private final FollowerProgress followers;
+    private final Runnable onRemoved;
     private final Map<RaftPeerId, Connection> connections = new HashMap<>();
+    private final Map<Integer, String> missingVotes = new ConcurrentSkipListMap<>(); // written by the thread
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(task -> {
         Thread created = new Thread(task, "mini-kafka-voter-addresses");
         created.setDaemon(true);
@@ -47,13 +58,19 @@ final class VoterConnections implements AutoCloseable {
     private static final class Connection {
         long answeredNanos = System.nanoTime();
         int failedProbes; // in a row
-        CompletableFuture<Boolean> probe; // null unless one is under way
+        CompletableFuture<RequestVoteReplyProto> probe; // null unless one is under way
     }
 
-    VoterConnections(RaftServer server, RaftServer.Division division, FollowerProgress followers) {
+    VoterConnections(RaftServer server, RaftServer.Division division, FollowerProgress followers, Runnable onRemoved) {
         this.server = server;
         this.division = division;
         this.followers = followers;
+        this.onRemoved = onRemoved;
+    }
+
+    /** See {@code QuorumLog#missingVotes}. On any thread. */
+    Map<Integer, String> missingVotes() {
+        return Collections.unmodifiableMap(missingVotes);
     }
 
     void start() {
@@ -64,6 +81,9 @@ final class VoterConnections implements AutoCloseable {
         followers.tick();
         Collection<RaftPeer> voters = division.getRaftConf().getAllPeers();
         connections.keySet().removeIf(id -> division.getRaftConf().getPeer(id) == null);
+        if (division.getInfo().getLeaderId() != null) {
+            missingVotes.clear();
+        }
         for (RaftPeer voter : voters) {
             try {
                 if (!voter.getId().equals(server.getId())
@@ -84,7 +104,8 @@ final class VoterConnections implements AutoCloseable {
             if (!connection.probe.isDone()) {
                 return false;
             }
-            if (connection.probe.join()) {
+            evaluate(voter, connection.probe);
+            if (!connection.probe.isCompletedExceptionally()) {
                 connection.answeredNanos = System.nanoTime();
             } else {
                 connection.failedProbes++;
@@ -94,9 +115,39 @@ final class VoterConnections implements AutoCloseable {
         if (!isQuiet(voter, connection)) {
             connection.failedProbes = 0;
         } else if (connection.failedProbes < MAX_FAILED_PROBES) {
-            connection.probe = TrialVotes.probe(server, division, voter);
+            connection.probe = TrialVotes.probe(division, voter);
         }
         return connection.failedProbes >= MAX_FAILED_PROBES;
+    }
+
+    private void evaluate(RaftPeerId voter, CompletableFuture<RequestVoteReplyProto> probe) {
+        missingVotes.remove(Voters.brokerId(voter));
+        if (division.getInfo().getLeaderId() != null || !division.getInfo().isAlive()) {
+            return;
+        }
+        if (!probe.isCompletedExceptionally() && probe.resultNow().getShouldShutdown()) {
+            onRemoved.run();
+        } else if (division.getRaftConf().getPeer(server.getId()) != null) {
+            whyNoVote(probe).ifPresent(reason -> missingVotes.put(Voters.brokerId(voter), reason));
+        }
+    }
+
+    private Optional<String> whyNoVote(CompletableFuture<RequestVoteReplyProto> probe) {
+        if (!probe.isCompletedExceptionally()) {
+            TermIndex own = division.getRaftLog().getLastEntryTermIndex();
+            return own == null
+                            || TermIndex.valueOf(probe.resultNow().getLastEntry())
+                                            .compareTo(own)
+                                    > 0
+                    ? Optional.of("has newer metadata, and must be elected itself")
+                    : Optional.empty();
+        }
+        boolean isAsleep = probe.exceptionNow() instanceof StatusRuntimeException refusal
+                && GrpcUtil.unwrapException(refusal) instanceof ServerNotReadyException;
+        return Optional.of(
+                isAsleep
+                        ? "is being added or removed and does not vote yet (upgrade it if it runs an earlier release)"
+                        : "is down, cannot be reached, or has no metadata log");
     }
 
     private boolean isQuiet(RaftPeerId voter, Connection connection) {

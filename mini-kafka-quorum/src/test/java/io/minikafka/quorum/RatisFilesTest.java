@@ -104,6 +104,21 @@ final class RatisFilesTest {
         voter.decide("c");
     }
 
+    /** Ratis moves the old snapshots aside before it moves a received one in. */
+    @Test
+    void theOldSnapshotsAreUsedAfterACrashBeforeAReceivedOneIsInPlace() throws Exception {
+        voter.decide("a");
+        MetadataImage before = voter.image();
+        closeWithSnapshot();
+        Path snapshots = snapshots().getFirst().getParent();
+        Files.createDirectory(snapshots.resolveSibling("sm.tmp20260101-120000_000")); // of an earlier crash
+        Files.move(snapshots, snapshots.resolveSibling("sm.tmp20260102-120000_000"));
+
+        open();
+
+        assertThat(voter.image()).isEqualTo(before);
+    }
+
     @Test
     void aSnapshotThatTheLogDoesNotContinueIsRefused(@TempDir Path aside) throws Exception {
         voter.decide("a");

@@ -170,6 +170,11 @@ final class RelayedMachines implements QuorumLogContract.Machines {
         machine.log = null;
     }
 
+    /** Returns when a voter that was killed no longer uses its files. */
+    void awaitEnd(int id) {
+        machines.get(id).ended.join();
+    }
+
     @Override
     public void move(int id) {
         machines.get(id).port = 0;

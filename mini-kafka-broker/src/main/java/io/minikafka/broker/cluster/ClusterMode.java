@@ -247,7 +247,8 @@ public final class ClusterMode implements AutoCloseable {
                             : "the cluster has no controller that this broker can reach, so its metadata cannot change"
                                     + (unreachable.isEmpty()
                                             ? ""
-                                            : "; the brokers " + unreachable + " are down, or the network fails"));
+                                            : "; the brokers " + unreachable + " are down, or the network fails")
+                                    + voter.missingVotes());
         }
         return stateProblems();
     }
@@ -342,7 +343,7 @@ public final class ClusterMode implements AutoCloseable {
                         || Thread.currentThread().isInterrupted()) {
                     throw failure;
                 }
-                waiting.set(failure.getMessage());
+                waiting.set(failure.getMessage() + voter.missingVotes());
                 isWaitingAgain = true;
                 LockSupport.parkNanos(PAUSE.toNanos());
             }

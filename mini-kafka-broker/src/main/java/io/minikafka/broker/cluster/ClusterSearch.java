@@ -71,9 +71,7 @@ final class ClusterSearch {
     String find(InetSocketAddress address, Runnable beforeFounding) throws IOException, InterruptedException {
         if (folder.isInCluster()) {
             requireSameName();
-            if (voter.hadLog()) {
-                voter.open();
-            }
+            voter.recover();
             return folder.clusterId();
         }
         requireRoleForTopics();

@@ -14,11 +14,13 @@ import io.minikafka.common.error.ErrorCode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,6 +38,7 @@ final class MetadataVoter implements QuorumLog.Listener, AutoCloseable {
     private final ClusterContext context;
     private final DataFolder folder;
     private final Path logFolder;
+    private final Path removedFolder;
     private final QuorumLog.Opener opener;
     private final PortProbe probe;
     private final Consumer<MetadataImage> onDecided;
@@ -44,6 +47,7 @@ final class MetadataVoter implements QuorumLog.Listener, AutoCloseable {
     private volatile CompletableFuture<QuorumLog> log = new CompletableFuture<>(); // set by the controller's thread
     private volatile MetadataImage applied = MetadataImage.EMPTY; // written by the log
     private volatile ControllerService service; // null unless this broker is the controller; set by the same thread
+    private volatile boolean isClosed; // written once
     private Optional<BrokerImage> endedController = Optional.empty(); // the controller's thread
 
     /** @param onFailure hears why the broker cannot go on */
@@ -57,6 +61,7 @@ final class MetadataVoter implements QuorumLog.Listener, AutoCloseable {
         this.context = context;
         this.folder = folder;
         this.logFolder = folder.path().toAbsolutePath().resolve("quorum"); // Ratis needs that to send snapshots
+        this.removedFolder = logFolder.resolveSibling("quorum.removed");
         this.opener = opener;
         this.probe = probe;
         this.onDecided = onDecided;
@@ -76,9 +81,12 @@ final class MetadataVoter implements QuorumLog.Listener, AutoCloseable {
         log.complete(opener.found(place(), address, first, this));
     }
 
-    /** Whether this broker had a log before its start. */
-    boolean hadLog() {
-        return folder.files().exists(logFolder);
+    /** Opens the log that this broker had before its start, if any. */
+    void recover() throws IOException {
+        folder.delete(removedFolder);
+        if (folder.files().exists(logFolder)) {
+            open();
+        }
     }
 
     /** Opens the log, unless it is open. */
@@ -116,6 +124,15 @@ final class MetadataVoter implements QuorumLog.Listener, AutoCloseable {
         return isVoter() ? log.join().controller() : OptionalInt.empty();
     }
 
+    /** Empty, or clauses that each begin with a semicolon. */
+    String missingVotes() {
+        return (hasLog() ? log.join().missingVotes() : Map.<Integer, String>of())
+                .entrySet().stream()
+                        .map(missing -> "; broker " + context.brokerId() + " lacks the vote of broker "
+                                + missing.getKey() + ", which " + missing.getValue())
+                        .collect(Collectors.joining());
+    }
+
     Optional<InetSocketAddress> relayTarget() {
         return hasLog() ? Optional.of(log.join().relayTarget()) : Optional.empty();
     }
@@ -150,7 +167,8 @@ final class MetadataVoter implements QuorumLog.Listener, AutoCloseable {
         ControllerService current = service;
         if (current == null) {
             throw new BrokerException(
-                    ErrorCode.NOT_CONTROLLER, "broker " + context.brokerId() + " is not the controller");
+                    ErrorCode.NOT_CONTROLLER,
+                    "broker " + context.brokerId() + " is not the controller" + missingVotes());
         }
         return current;
     }
@@ -238,7 +256,9 @@ final class MetadataVoter implements QuorumLog.Listener, AutoCloseable {
             log = new CompletableFuture<>();
             over.thenAccept(QuorumLog::close);
             try {
-                folder.delete(logFolder); // another log cannot begin there
+                folder.files().rename(logFolder, removedFolder); // a part of a log would prevent the next start
+                folder.files().syncFolder(folder.path());
+                folder.delete(removedFolder);
             } catch (IOException e) {
                 LOG.warn("{} cannot be deleted: {}", logFolder, e.toString());
             }
@@ -246,7 +266,25 @@ final class MetadataVoter implements QuorumLog.Listener, AutoCloseable {
     }
 
     @Override
+    public void interrupted() {
+        context.controllerThread().execute(() -> {
+            log.join().close(); // it stays in the field, because a voter that reports no log is removed
+            try {
+                if (!isClosed) {
+                    log = CompletableFuture.completedFuture(opener.open(place(), this));
+                }
+                if (isClosed) {
+                    close();
+                }
+            } catch (IOException | RuntimeException e) {
+                failed("it cannot be opened again: " + e.getMessage());
+            }
+        });
+    }
+
+    @Override
     public void close() {
+        isClosed = true;
         log.thenAccept(QuorumLog::close);
     }
 }

@@ -2,6 +2,7 @@ package io.minikafka.broker.cluster;
 
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.common.api.ChangeMetadata;
+import io.minikafka.common.api.DescribeCluster;
 import io.minikafka.common.api.RegisterBroker;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -69,7 +70,6 @@ final class Registration {
                 result = outcome(link.ask(request, TIMEOUT));
             }
             if (result.isEmpty() && survey != null && survey.isDone()) {
-                explain(survey.join());
                 result = tellAll(survey.join(), request);
                 survey = null;
             }
@@ -90,7 +90,7 @@ final class Registration {
         return addresses;
     }
 
-    /** One after the other, because a second registration would end the first one. */
+    /** One after the other, because a second registration would end the first one. If all refuse, says why this broker waits. */
     private Optional<RegisterBroker.Result> tellAll(Survey survey, RegisterBroker.Request request) {
         Map<Integer, InetSocketAddress> members = new TreeMap<>();
         survey.answers().forEach((address, answer) -> {
@@ -98,13 +98,19 @@ final class Registration {
                 members.put(answer.self.id, address);
             }
         });
+        List<String> reasons = new ArrayList<>(List.of(survey.lostMajority().orElse(lastFailure)));
         for (InetSocketAddress address : members.values()) {
             excludeOlder(() -> peers.ask(address, OlderBrokers.exclusion(request.clusterId), TIMEOUT));
             Optional<RegisterBroker.Result> result = outcome(peers.ask(address, request, TIMEOUT));
             if (result.isPresent()) {
                 return result;
             }
+            DescribeCluster.Result member = survey.answers().get(address);
+            if (member.controller == DescribeCluster.Result.NO_CONTROLLER && member.voters.contains(member.self.id)) {
+                reasons.add(lastFailure); // a voter names the votes that it lacks
+            }
         }
+        explain(survey, reasons);
         return Optional.empty();
     }
 
@@ -134,8 +140,7 @@ final class Registration {
         }
     }
 
-    private void explain(Survey survey) {
-        List<String> reasons = new ArrayList<>(List.of(survey.lostMajority().orElse(lastFailure)));
+    private void explain(Survey survey, List<String> reasons) {
         String missing = survey.missing(image.get().brokers().values());
         if (!missing.isEmpty()) {
             reasons.add(missing);

@@ -51,6 +51,12 @@ public interface QuorumLog extends AutoCloseable {
         void removed();
 
         /**
+         * The log has ended during a change of the voters that may not be decided. The others may still need this broker's vote, so it
+         * must close the log and open it again.
+         */
+        default void interrupted() {}
+
+        /**
          * The log has ended because of a failure, for example of its disk. This broker is still a voter: it must keep the folder,
          * because a majority may need it, and start again.
          */
@@ -117,7 +123,12 @@ public interface QuorumLog extends AutoCloseable {
      */
     Set<Integer> laggingVoters();
 
-    /** Changes the voters, on the controller. One change at a time, which adds or removes one voter, or changes addresses. */
+    /** While this voter knows no controller: the brokers that would not vote for it, each with a reason such as "is down". */
+    default Map<Integer, String> missingVotes() {
+        return Map.of();
+    }
+
+    /** Changes the voters, on the controller. One change at a time, which adds or removes one of the others, or changes addresses. */
     CompletableFuture<Void> setVoters(Map<Integer, InetSocketAddress> voters);
 
     /** Asks the other voters to elect this one at once, because the controller has died. Always safe. */

@@ -342,13 +342,22 @@ public abstract class QuorumLogContract {
 
         for (int gone = 5; gone > 3; gone--) {
             setVoters(IntStream.range(1, gone).boxed().toArray(Integer[]::new));
-            Voter removed = voters.get(gone);
-            await().atMost(Voter.LIMIT).until(removed::isRemoved);
-            kill(removed);
+            awaitRemoval(gone);
+            kill(voters.get(gone));
         }
 
         controller.decide("b");
         allHave(controller.image());
         assertThat(controller.log.voters()).containsOnlyKeys(1, 2, 3);
+    }
+
+    private void awaitRemoval(int id) {
+        await().atMost(Voter.LIMIT).until(() -> {
+            if (voters.get(id).isInterrupted()) {
+                kill(voters.get(id));
+                open(id);
+            }
+            return voters.get(id).isRemoved();
+        });
     }
 }

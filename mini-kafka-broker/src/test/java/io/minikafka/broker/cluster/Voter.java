@@ -27,6 +27,7 @@ public final class Voter implements QuorumLog.Listener {
     private volatile MetadataImage image = MetadataImage.EMPTY;
     private volatile boolean controls;
     private volatile boolean removed;
+    private volatile boolean interrupted;
 
     public Voter(int id) {
         this.id = id;
@@ -76,6 +77,11 @@ public final class Voter implements QuorumLog.Listener {
     }
 
     @Override
+    public void interrupted() {
+        hear(() -> interrupted = true);
+    }
+
+    @Override
     public void failed(String reason) {
         mistakes.add("failed: " + reason);
     }
@@ -88,8 +94,12 @@ public final class Voter implements QuorumLog.Listener {
         return controls;
     }
 
-    boolean isRemoved() {
+    public boolean isRemoved() {
         return removed;
+    }
+
+    public boolean isInterrupted() {
+        return interrupted;
     }
 
     public void madeNoMistake() {

@@ -170,10 +170,14 @@ final class Reassignments {
                 .toList();
     }
 
-    /** A removed broker ends its process, so a running voter stays until the others do not need its vote. */
+    /** A removed broker ends its process, so a voter stays while it runs, or while the others may need its vote. */
     private static void removeEmptyBrokers(Set<Integer> voters, Draft draft) {
-        leaving(draft).stream()
-                .filter(id -> !(voters.contains(id) && draft.isActive(id)))
+        List<Integer> leaving = leaving(draft);
+        long reliable = voters.stream()
+                .filter(id -> draft.isActive(id) && !leaving.contains(id))
+                .count();
+        leaving.stream()
+                .filter(id -> !voters.contains(id) || (!draft.isActive(id) && 2 * reliable > voters.size()))
                 .filter(id -> !Placement.load(draft).containsKey(id))
                 .forEach(draft::removeBroker);
     }

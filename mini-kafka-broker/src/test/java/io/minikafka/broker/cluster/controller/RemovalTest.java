@@ -129,4 +129,21 @@ final class RemovalTest {
 
         assertThat(cluster.image.brokers()).containsOnlyKeys(2);
     }
+
+    /** After a restart of all brokers, those that leave would end their processes before they have voted for their removal. */
+    @Test
+    void aVoterThatIsDownStaysWhileTheOthersNeedItsVote() {
+        OperatedCluster cluster = new OperatedCluster(3, 1, 1);
+        cluster.controller.setVoters(Set.of(1, 2, 3));
+        cluster.remove(2);
+        cluster.remove(3);
+        cluster.kill(2);
+        cluster.kill(3);
+        assertThat(cluster.image.brokers()).containsOnlyKeys(1, 2, 3);
+
+        cluster.controller.setVoters(Set.of(1, 2));
+        cluster.settle();
+
+        assertThat(cluster.image.brokers()).containsOnlyKeys(1, 2);
+    }
 }
