@@ -200,7 +200,7 @@ public interface Consumer<K, V> extends AutoCloseable {
     void close();
 
     /**
-     * Commits what was processed (auto commit), calls the listener, leaves the group and closes the connections. It
+     * Auto-commits all polls but the last, calls the listener, leaves the group and closes the connections. It
      * waits for the broker at most {@code timeout} or {@code request.timeout.ms} in total, whichever is less, and ignores
      * wakeups. The time of callbacks does not count. A static member does not leave: it keeps its place until its session
      * expires. May be called again.

@@ -2,17 +2,16 @@ package io.minikafka.consumer;
 
 import io.minikafka.common.OffsetAndMetadata;
 import io.minikafka.common.TopicPartition;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
-import java.util.ListIterator;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Set;
-import java.util.Spliterator;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
@@ -24,10 +23,8 @@ public final class ConsumerRecords<K, V> implements Iterable<ConsumerRecord<K, V
     private final Map<TopicPartition, List<ConsumerRecord<K, V>>> byPartition;
     private final Map<TopicPartition, OffsetAndMetadata> nextOffsets;
     private final int count;
-    /** The partitions whose records were all handed out, and whether their last reader was a loop that has ended. */
-    private final Map<TopicPartition, Boolean> handedOut = new ConcurrentHashMap<>();
-
-    private volatile Loop unfinished; // the last loop; null if it has ended
+    /** How far a loop has come in each partition: the first one that has passed its end, or else the last one. */
+    private final Map<TopicPartition, Cursor> cursors = new ConcurrentHashMap<>();
 
     /** For tests. Takes ownership of the map. */
     public ConsumerRecords(Map<TopicPartition, List<ConsumerRecord<K, V>>> byPartition) {
@@ -67,17 +64,31 @@ public final class ConsumerRecords<K, V> implements Iterable<ConsumerRecord<K, V
 
     /** The records of one partition; may be empty. */
     public List<ConsumerRecord<K, V>> records(TopicPartition partition) {
-        if (byPartition.containsKey(partition)) {
-            handedOut.put(partition, false);
-        }
-        return Collections.unmodifiableList(byPartition.getOrDefault(partition, List.of()));
+        List<ConsumerRecord<K, V>> records = byPartition.getOrDefault(partition, List.of());
+        cursors.computeIfPresent(partition, (same, cursor) -> cursor.hasEnded ? cursor : null); // it may read by index
+        return new AbstractList<>() {
+            @Override
+            public ConsumerRecord<K, V> get(int index) {
+                return records.get(index);
+            }
+
+            @Override
+            public int size() {
+                return records.size();
+            }
+
+            @Override
+            public Iterator<ConsumerRecord<K, V>> iterator() {
+                return new Loop(List.of(partition));
+            }
+        };
     }
 
     /** The records of one topic, partition by partition. */
     public Iterable<ConsumerRecord<K, V>> records(String topic) {
         List<TopicPartition> ofTopic = new ArrayList<>(byPartition.keySet());
         ofTopic.removeIf(partition -> !partition.topic().equals(topic));
-        return new Selection(ofTopic);
+        return () -> new Loop(ofTopic);
     }
 
     /** The partitions that have records. */
@@ -103,15 +114,9 @@ public final class ConsumerRecords<K, V> implements Iterable<ConsumerRecord<K, V
         return !nextOffsets.isEmpty();
     }
 
-    /** Whether loops have run to the end of all records, and nobody has begun to read them again since. */
-    boolean isIterated() {
-        return count == 0 || (handedOut.size() == byPartition.size() && !handedOut.containsValue(false));
-    }
-
     /** Forgets the loops of interceptors. */
     void resetIterations() {
-        handedOut.clear();
-        unfinished = null;
+        cursors.clear();
     }
 
     /** Of a partition with records. Does not count as reading. */
@@ -119,16 +124,27 @@ public final class ConsumerRecords<K, V> implements Iterable<ConsumerRecord<K, V
         return byPartition.get(partition).get(0).offset();
     }
 
-    /** The records that the application has never got, if this thread has left a loop early. */
+    /** The records at which this thread has left a loop early, as by an exception. */
+    List<ConsumerRecord<K, V>> interrupted() {
+        List<ConsumerRecord<K, V>> records = new ArrayList<>();
+        cursors.forEach((partition, cursor) -> {
+            if (cursor.thread.equals(Thread.currentThread()) && !cursor.hasEnded) {
+                records.add(byPartition.get(partition).get(cursor.reached - 1));
+            }
+        });
+        return records;
+    }
+
+    /** The records that no loop has reached, if this thread has left one early. */
     ConsumerRecords<K, V> unreached(Predicate<TopicPartition> wanted) {
-        Loop loop = unfinished;
-        if (loop == null || !loop.thread.equals(Thread.currentThread())) {
+        if (interrupted().isEmpty()) {
             return empty();
         }
         Map<TopicPartition, List<ConsumerRecord<K, V>>> rest = new HashMap<>();
         byPartition.forEach((partition, records) -> {
-            int reached = partition.equals(loop.partition) ? loop.current.nextIndex() : 0;
-            if (reached < records.size() && !handedOut.containsKey(partition) && wanted.test(partition)) {
+            Cursor cursor = cursors.get(partition);
+            int reached = cursor == null ? 0 : cursor.reached;
+            if (reached < records.size() && wanted.test(partition)) {
                 rest.put(partition, records.subList(reached, records.size()));
             }
         });
@@ -138,68 +154,35 @@ public final class ConsumerRecords<K, V> implements Iterable<ConsumerRecord<K, V
     /** Partition by partition, each in the order of its offsets. */
     @Override
     public Iterator<ConsumerRecord<K, V>> iterator() {
-        return new Selection(byPartition.keySet()).iterator();
+        return new Loop(byPartition.keySet());
     }
 
-    @Override
-    public Spliterator<ConsumerRecord<K, V>> spliterator() {
-        return new Selection(byPartition.keySet()).spliterator();
-    }
-
-    private final class Selection implements Iterable<ConsumerRecord<K, V>> {
-        private final Collection<TopicPartition> chosen;
-
-        Selection(Collection<TopicPartition> chosen) {
-            this.chosen = chosen;
-        }
-
-        /** Does not count as an iteration, because a stream may read ahead of its processing. */
-        @Override
-        public Spliterator<ConsumerRecord<K, V>> spliterator() {
-            List<ConsumerRecord<K, V>> all = new ArrayList<>();
-            chosen.forEach(partition -> all.addAll(records(partition)));
-            return all.spliterator();
-        }
-
-        @Override
-        public Iterator<ConsumerRecord<K, V>> iterator() {
-
-            if (chosen.isEmpty()) {
-                return Collections.emptyIterator();
-            }
-            chosen.forEach(partition -> handedOut.replace(partition, false));
-            Loop loop = new Loop(chosen);
-            unfinished = loop;
-            return loop;
-        }
+    private static final class Cursor {
+        final Thread thread = Thread.currentThread();
+        int reached; // written by the loop
+        volatile boolean hasEnded; // written by the loop
     }
 
     private final class Loop implements Iterator<ConsumerRecord<K, V>> {
-        private final Thread thread = Thread.currentThread();
-        private final Collection<TopicPartition> chosen;
         private final Iterator<TopicPartition> rest;
         private TopicPartition partition;
-        private ListIterator<ConsumerRecord<K, V>> current;
+        private List<ConsumerRecord<K, V>> records = List.of();
+        private Cursor cursor = new Cursor();
 
-        /** {@code chosen} is not empty. */
         Loop(Collection<TopicPartition> chosen) {
-            this.chosen = chosen;
             this.rest = chosen.iterator();
-            this.partition = rest.next();
-            this.current = byPartition.get(partition).listIterator();
         }
 
         @Override
         public boolean hasNext() {
-            while (!current.hasNext()) {
+            while (cursor.reached == records.size()) {
+                cursor.hasEnded = true;
                 if (!rest.hasNext()) {
-                    chosen.forEach(each -> handedOut.put(each, true));
-                    unfinished = null;
                     return false;
                 }
-                handedOut.put(partition, false);
                 partition = rest.next();
-                current = byPartition.get(partition).listIterator();
+                records = byPartition.getOrDefault(partition, List.of());
+                cursor = new Cursor();
             }
             return true;
         }
@@ -209,7 +192,10 @@ public final class ConsumerRecords<K, V> implements Iterable<ConsumerRecord<K, V
             if (!hasNext()) {
                 throw new NoSuchElementException("there are no more records");
             }
-            return current.next();
+            if (cursor.reached++ == 0) {
+                cursors.merge(partition, cursor, (earlier, own) -> earlier.hasEnded ? earlier : own);
+            }
+            return records.get(cursor.reached - 1);
         }
     }
 }

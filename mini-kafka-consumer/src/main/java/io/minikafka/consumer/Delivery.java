@@ -57,16 +57,9 @@ final class Delivery<K, V> {
         reason = newReason;
     }
 
-    /**
-     * Releases the record. The callback does not hear of it, because a success would look as if it had been processed.
-     *
-     * @param keepsUnreturned whether the record keeps its delivery if the application has never got it
-     */
-    void giveBack(boolean keepsUnreturned) {
-        decision = Acknowledge.Type.RELEASE;
-        if (keepsUnreturned && state == State.NEW) {
-            delayMs = Acknowledge.UNTRIED;
-        }
+    /** Releases the record. The callback does not hear of it, because a success would look as if it had been processed. */
+    void giveBack(long newDelayMs) {
+        decide(Acknowledge.Type.RELEASE, newDelayMs, "");
         reported = false;
     }
 

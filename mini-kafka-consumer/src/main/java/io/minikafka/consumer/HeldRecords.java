@@ -148,14 +148,21 @@ final class HeldRecords<K, V> {
                 }));
     }
 
-    /** Releases the records of these topics that are in these states, and have no final decision. */
+    /**
+     * Releases the records of these topics that are in these states, and have no final decision.
+     *
+     * @param keepsUnreturned whether a record keeps its delivery if the application has never got it
+     */
     void release(Predicate<String> topics, Set<State> states, boolean keepsUnreturned) {
         parts.forEach((partition, part) -> {
             if (topics.test(partition.topic())) {
                 part.deliveries.stream()
                         .filter(delivery -> states.contains(delivery.state))
                         .filter(delivery -> delivery.decision == null || delivery.decision == Acknowledge.Type.RENEW)
-                        .forEach(delivery -> delivery.giveBack(keepsUnreturned));
+                        .forEach(delivery -> delivery.giveBack(
+                                keepsUnreturned && delivery.state == State.NEW
+                                        ? Acknowledge.UNTRIED
+                                        : Acknowledge.BACKOFF));
             }
         });
     }

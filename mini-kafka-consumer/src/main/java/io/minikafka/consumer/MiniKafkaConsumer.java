@@ -40,9 +40,9 @@ import org.slf4j.LoggerFactory;
  * not reached for {@code session.timeout.ms}, for example because the process was suspended, {@code poll} first waits
  * for a heartbeat.
  *
- * <p>Auto commit takes the records of a poll as processed when the application polls again, or when its loop over the {@link
- * ConsumerRecords} has run to the end. So after an exception in that loop, {@link #close()} commits none of them, and another poll
- * returns those that the loop has not reached. Auto commit ends when {@link #groupMetadata()} is passed to a transaction.
+ * <p>Auto commit takes the records of a poll as processed when the application polls again. {@link #close()} commits none of
+ * the last poll, so call {@link #commitSync()} when they are processed. After an exception in a loop over the {@link ConsumerRecords},
+ * another poll returns those that the loop has not reached. Auto commit ends when {@link #groupMetadata()} is passed to a transaction.
  *
  * <p>Threads: only one thread at a time may use a consumer; another one gets a {@link
  * java.util.ConcurrentModificationException}. Any thread may call {@link #wakeup()} and {@link #metrics()}.

@@ -43,6 +43,7 @@ public final class MiniKafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
     private final ShareNetwork network;
     private final Acknowledger<K, V> acknowledger;
     private final SharePollLoop<K, V> pollLoop;
+    private ConsumerRecords<K, V> unaccepted = ConsumerRecords.empty(); // the last poll in implicit mode
     private boolean closed;
 
     /**
@@ -105,7 +106,10 @@ public final class MiniKafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
 
     @Override
     public void unsubscribe() {
-        inside(() -> pollLoop.unsubscribe(config.defaultApiTimeout));
+        inside(() -> {
+            releaseUnprocessed();
+            pollLoop.unsubscribe(config.defaultApiTimeout);
+        });
     }
 
     @Override
@@ -125,8 +129,11 @@ public final class MiniKafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
                                             + " is not acknowledged; in explicit mode, all records must be before the next poll");
                         }));
             }
+            releaseUnprocessed();
             acceptImplicitly();
-            return pollLoop.poll(Arguments.timeout(timeout));
+            ConsumerRecords<K, V> records = pollLoop.poll(Arguments.timeout(timeout));
+            unaccepted = config.explicit ? ConsumerRecords.empty() : records;
+            return records;
         });
     }
 
@@ -245,6 +252,7 @@ public final class MiniKafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
         closed = true;
         try (parser) {
             try (network) {
+                releaseUnprocessed();
                 pollLoop.leave(Collections.min(List.of(timeout, config.client.requestTimeout)));
             } catch (BrokerException e) {
                 // the locks end with the connections, and the session expires
@@ -259,7 +267,20 @@ public final class MiniKafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
         return acknowledger.send(pollLoop.held(), ifLost);
     }
 
+    /** If the application has left its loop early, the record at which it stopped has failed, and the later ones were not tried. */
+    private void releaseUnprocessed() {
+        giveBack(unaccepted.interrupted(), Acknowledge.BACKOFF);
+        giveBack(unaccepted.unreached(partition -> true), Acknowledge.UNTRIED);
+    }
+
+    private void giveBack(Iterable<ConsumerRecord<K, V>> records, long delayMs) {
+        for (ConsumerRecord<K, V> record : records) {
+            pollLoop.held().find(record.topicPartition(), record.offset()).ifPresent(held -> held.giveBack(delayMs));
+        }
+    }
+
     private void acceptImplicitly() {
+        unaccepted = ConsumerRecords.empty();
         if (!config.explicit) {
             pollLoop.held().forEach(HeldRecords::acceptReturned);
         }

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Sends the commits of the application and auto commits. Auto commit includes the records of a poll only after the application
- * has iterated over all of them or has polled again. A loop that ends early may have collected records without processing them.
+ * has polled again. Even a loop that has run to its end may only have collected them.
  *
  * <p>Threads: the polling thread. Any thread may call {@link #stopAutoCommit}.
  */
@@ -285,7 +285,7 @@ final class OffsetCommitter {
     private Map<TopicPartition, OffsetAndMetadata> committable() {
         Map<TopicPartition, OffsetAndMetadata> offsets = positions();
         offsets.keySet().removeIf(partition -> partitions.get(partition).topicReplaced);
-        if (!returned.isIterated()) {
+        if (!returned.isEmpty()) {
             offsets.keySet().removeAll(committedSincePoll);
             offsets.replaceAll((partition, position) ->
                     isUnmoved(partition) ? new OffsetAndMetadata(polled.firstOffset(partition)) : position);

@@ -23,7 +23,8 @@ public interface ShareConsumer<K, V> extends AutoCloseable {
 
     /**
      * Commits as {@link #commitAsync}, and returns the next records, which are locked for this consumer. While it holds
-     * renewed records, it returns those and takes no new ones.
+     * renewed records, it returns those and takes no new ones. In implicit mode, if a loop over the last poll was left early, it
+     * releases the record at which the loop stopped, and gives back those that it has not reached without counting their delivery.
      *
      * @throws IllegalStateException without a subscription, or in explicit mode if a record of the last poll is not
      *     acknowledged

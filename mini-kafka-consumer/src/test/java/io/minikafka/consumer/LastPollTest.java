@@ -1,6 +1,7 @@
 package io.minikafka.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minikafka.common.OffsetAndMetadata;
 import io.minikafka.common.TopicPartition;
@@ -19,8 +20,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class LastPollTest extends ConsumerTestBase {
     enum Use {
         NONE(4, 8, (consumer, records) -> {}),
-        WHOLE_LOOP(8, 8, (consumer, records) -> loop(records, 4)),
-        WHOLE_LOOP_OF_THE_TOPIC(8, 8, (consumer, records) -> loop(records.records("orders"), 4)),
+        WHOLE_LOOP(4, 8, (consumer, records) -> loop(records, 4)),
+        WHOLE_LOOP_OF_THE_TOPIC(4, 8, (consumer, records) -> loop(records.records("orders"), 4)),
         LOOP_OF_ANOTHER_TOPIC(4, 8, (consumer, records) -> loop(records.records("bills"), 4)),
         FAILURE_AT_THE_SECOND_RECORD(4, 6, (consumer, records) -> loop(records, 1)),
         FAILURE_AT_THE_LAST_RECORD(4, 8, (consumer, records) -> loop(records, 3)),
@@ -37,6 +38,16 @@ final class LastPollTest extends ConsumerTestBase {
                 8,
                 (consumer, records) ->
                         loop(StreamSupport.stream(records.spliterator(), false).toList(), 1)),
+        FAILURE_IN_THE_LIST(4, 6, (consumer, records) -> loop(records.records(partition(0)), 1)),
+        FAILURE_IN_A_STREAM(
+                4,
+                6,
+                (consumer, records) -> assertThatThrownBy(() -> StreamSupport.stream(records.spliterator(), false)
+                        .forEach(record -> assertThat(record.offset()).isEqualTo(4)))),
+        LOOK_AT_THE_FIRST_AND_LIST(4, 8, (consumer, records) -> {
+            loop(records, 0);
+            assertThat(records.records(partition(0)).get(3).offset()).isEqualTo(7);
+        }),
         COMMIT_OF_ALL(8, 8, (consumer, records) -> consumer.commitSync()),
         COMMIT_OF_SOME(
                 6, 8, (consumer, records) -> consumer.commitSync(Map.of(partition(0), new OffsetAndMetadata(6)))),
@@ -194,6 +205,6 @@ final class LastPollTest extends ConsumerTestBase {
         assertThat(consumer.groupMetadata().groupId()).isEqualTo("billing");
         consumer.close();
 
-        assertThat(broker.committed("orders", 0)).isEqualTo(8);
+        assertThat(broker.committed("orders", 0)).isEqualTo(4);
     }
 }

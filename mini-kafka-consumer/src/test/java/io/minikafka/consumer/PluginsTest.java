@@ -9,6 +9,7 @@ import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.record.Headers;
 import io.minikafka.common.serialization.Deserializer;
 import io.minikafka.common.serialization.StringDeserializer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -121,6 +122,7 @@ final class PluginsTest extends ConsumerTestBase {
             pollValues(consumer, 2);
             consumer.commitAsync(Map.of(partition(0), new OffsetAndMetadata(1)), null);
             consumer.commitSync(Map.of(partition(0), new OffsetAndMetadata(2)));
+            consumer.poll(Duration.ZERO);
         }
 
         assertThat(journal).containsExactly("configure", "commit 1", "commit 2", "commit 3", "close");

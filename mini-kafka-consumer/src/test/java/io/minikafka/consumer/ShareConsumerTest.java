@@ -20,6 +20,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class ShareConsumerTest extends ShareConsumerTestBase {
     @Test
@@ -38,6 +40,36 @@ final class ShareConsumerTest extends ShareConsumerTestBase {
         assertThatThrownBy(() -> worker.acknowledge(next.get(0))).hasMessageContaining("mode=explicit");
         assertThat(worker.commitSync(Duration.ZERO).get(JOBS).map(BrokerException::code))
                 .contains(ErrorCode.REQUEST_TIMED_OUT);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "3, poll, 0-2 accept; 3-3 release; 4-99 release UNTRIED",
+        "99, poll, 0-98 accept; 99-99 release",
+        "100, poll, 0-99 accept",
+        "3, commit, 0-99 accept",
+        "3, close, 0-3 release; 4-99 release UNTRIED",
+        "3, unsubscribe, 0-3 release; 4-99 release UNTRIED",
+        "100, close, 0-99 release"
+    })
+    void onlyTheJobsThatALoopHasPassedAreAcceptedWithoutACommit(long failing, String then, String expected) {
+        start("implicit", 0, 99);
+        for (ConsumerRecord<String, String> job : worker.poll(LONG)) {
+            if (job.offset() == failing) {
+                break;
+            }
+        }
+
+        switch (then) {
+            case "poll" -> worker.poll(Duration.ZERO);
+            case "commit" -> worker.commitSync();
+            case "unsubscribe" -> worker.unsubscribe();
+            default -> {}
+        }
+        worker.close();
+
+        assertThat(String.join("; ", acknowledged))
+                .isEqualTo(expected.replace("UNTRIED", Long.toString(Acknowledge.UNTRIED)));
     }
 
     @Test

@@ -86,6 +86,7 @@ final class SubscriptionChangeTest extends GroupTestBase {
                 "auto.commit.interval.ms", "600000", "session.timeout.ms", "600000", "request.timeout.ms", "600000");
         consumer.subscribe(List.of("orders"));
         pollValues(consumer, 1);
+        consumer.poll(Duration.ZERO);
         Duration timeout = Duration.ofMinutes(2);
         broker.script(request -> Verdict.DROP);
         List<Exception> failures = new ArrayList<>();

@@ -23,6 +23,7 @@ public final class ConsumerExample {
                     read++;
                 }
             }
+            consumer.commitSync();
         }
     }
 

@@ -33,6 +33,7 @@ public final class Listener implements AutoCloseable {
     private final Duration stallTimeout;
     private final Thread poller;
     private final Thread hook;
+    private final Awaiters awaiters = new Awaiters();
     private final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>(); // never fails
     private volatile boolean failureThrown; // written by the callers of await and close
     private volatile long polledNanos = System.nanoTime(); // written by the polling thread
@@ -77,7 +78,8 @@ public final class Listener implements AutoCloseable {
     }
 
     /**
-     * Waits until the listener has stopped.
+     * Waits until the listener has stopped. If Ctrl-C or SIGTERM has stopped it, the virtual machine then gives the calling thread
+     * the {@linkplain ListenerBuilder#closeTimeout close timeout} to end, so that it can close its resources.
      *
      * @throws ListenerException if a failure has stopped it
      * @throws IllegalStateException in one of its handlers, which would wait for itself
@@ -86,7 +88,7 @@ public final class Listener implements AutoCloseable {
         if (isOwnThread()) {
             throw new IllegalStateException("a handler cannot wait for its own listener; allowed: close()");
         }
-        poller.join();
+        awaiters.join(poller);
         throwFailure();
     }
 
@@ -202,6 +204,9 @@ public final class Listener implements AutoCloseable {
         ended.copy()
                 .completeOnTimeout(null, limit.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
+        if (ended.isDone()) {
+            awaiters.letFinish(shutdown.timeout());
+        }
     }
 
     private void removeShutdownHook() {

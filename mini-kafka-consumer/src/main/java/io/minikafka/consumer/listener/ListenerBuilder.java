@@ -213,7 +213,7 @@ public final class ListenerBuilder<K extends @Nullable Object, V extends @Nullab
 
     /**
      * How long a stopping listener waits for its handlers, up to one day; 30 s by default. Then it interrupts them, and their
-     * records stay unfinished.
+     * records stay unfinished. At Ctrl-C and SIGTERM, the code after {@link Listener#await} gets the same time again.
      */
     public ListenerBuilder<K, V> closeTimeout(Duration timeout) {
         closeTimeout = inRange("closeTimeout", timeout, Duration.ZERO, MAX_TIMEOUT);

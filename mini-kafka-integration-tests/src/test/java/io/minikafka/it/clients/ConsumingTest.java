@@ -92,10 +92,10 @@ final class ConsumingTest extends RunningBroker {
 
     @Test
     void autoCommitCountsWhatTheApplicationCameBackFrom() throws Exception {
-        int given;
+        int first;
         try (MiniKafkaConsumer<String, String> consumer =
                 member("auto.commit.interval.ms", "1", "max.poll.records", "6")) {
-            int first = take(consumer, 1).size();
+            first = take(consumer, 1).size();
             assertThat(first).isBetween(1, 6);
             assertThat(total(admin.committed("readers"))).isZero();
             // Not every poll finds the interval over and the commit before answered, but one of many does.
@@ -105,11 +105,10 @@ final class ConsumingTest extends RunningBroker {
                 return total(admin.committed("readers")) == first;
             });
             consumer.resume(List.of(ZERO, ONE));
-            int second = take(consumer, 1).size();
+            take(consumer, 1);
             assertThat(total(admin.committed("readers"))).isEqualTo(first);
-            given = first + second;
         }
-        assertThat(total(admin.committed("readers"))).isEqualTo(given);
+        assertThat(total(admin.committed("readers"))).isEqualTo(first);
     }
 
     private static long total(Map<TopicPartition, Long> offsets) {

@@ -173,6 +173,7 @@ final class OrdinaryProgramsTest extends RunningBroker {
             assertThat(consumer.committed(Set.of(FIRST))).isEqualTo(checkpoint);
             producer.send(order(0)).join();
             consumer.poll(LONG).forEach(order -> assertThat(order.offset()).isEqualTo(1));
+            consumer.poll(Duration.ZERO);
         }
         try (var next = clients.consumer("group.id", "billing")) {
             assertThat(next.committed(Set.of(FIRST))).containsEntry(FIRST, new OffsetAndMetadata(2));

@@ -100,7 +100,6 @@ final class ToKafka {
         for (var partition : records.partitions()) {
             kafkas.put(partition(partition), Elements.list(records.records(partition), AdaptedRecord::new));
         }
-        records.forEach(record -> {}); // Kafka's tests expect that close commits all that was polled
         return new ConsumerRecords<>(kafkas, offsets(records.nextOffsets()));
     }
 

@@ -54,6 +54,18 @@ final class DifferencesTest extends ConsumerContract {
         assertThat(producer.partitionsFor(topic)).hasSize(kind == Kind.KAFKA ? 1 : 2);
     }
 
+    /** The application may have collected the records, and then failed to store them. */
+    @Test
+    void closeDoesNotCommitTheLastPoll() {
+        var consumer = assigned("enable.auto.commit", true, "max.poll.records", 1);
+        values(consumer, 3);
+
+        consumer.close();
+
+        assertThat(consumer().committed(Set.of(partition)).get(partition).offset())
+                .isEqualTo(kind == Kind.KAFKA ? 3 : 2);
+    }
+
     /** An application can rely on a checkpoint that it has stored in the metadata. */
     @Test
     void autoCommitKeepsTheMetadataOfAnUnchangedPositionInsteadOfErasingIt() {
