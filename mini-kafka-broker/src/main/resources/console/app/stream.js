@@ -20,7 +20,6 @@ import { toLogin } from './session.js';
  *   record: (record: StreamRecord) => void,
  *   progress?: (progress: Progress) => void,
  *   transaction?: (end: TransactionEnd) => void,
- *   waiting?: () => void,
  *   gap?: (gap: {partition: number, from: number, to: number}) => void,
  *   end?: (progress: Progress) => void,
  *   failed: (error: Error) => void,
@@ -87,6 +86,31 @@ export async function readStream(path, listener, signal, lastId = '') {
     return state.id;
 }
 
+/**
+ * Fails unless the stream has ended, also if the listener throws.
+ *
+ * @param {string} topic
+ * @param {Record<string, string>} params
+ * @param {Omit<Listener, 'failed'>} listener
+ * @param {AbortSignal} signal
+ */
+export async function readToEnd(topic, params, listener, signal) {
+    const failure = new AbortController();
+    const over = AbortSignal.any([signal, failure.signal]);
+    await readStream(streamPath(topic, params), {
+        ...listener,
+        record: (record) => {
+            try {
+                listener.record(record);
+            } catch (e) {
+                failure.abort(e);
+            }
+        },
+        failed: (error) => failure.abort(error),
+    }, over);
+    over.throwIfAborted();
+}
+
 /** @param {Response} answer */
 async function refusal(answer) {
     try {
@@ -148,9 +172,6 @@ function tell(event, state, listener) {
         case 'transaction':
             listener.transaction?.(content);
             break;
-        case 'waiting':
-            listener.waiting?.();
-            break;
         case 'gap':
             listener.gap?.(content);
             break;
@@ -162,7 +183,7 @@ function tell(event, state, listener) {
             state.over = true;
             listener.failed(new Error(content.message));
             break;
-        default: // an event of a later version
+        default: // waiting, or an event of a later version
     }
 }
 

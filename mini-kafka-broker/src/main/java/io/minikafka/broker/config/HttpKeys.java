@@ -23,7 +23,7 @@ final class HttpKeys {
             "http.request.timeout.ms",
             "30000",
             Parser.int64(10, Integer.MAX_VALUE),
-            "Maximum time that a client may take to send an HTTP request, from the first byte to the last, in ms");
+            "Maximum time that a client may take to send an HTTP request, and that a stream with an end waits for a transaction, in ms");
     private static final Key<Integer> HTTP_MAX_STREAMS = new Key<>(
             "http.max.streams",
             "32",

@@ -5,6 +5,7 @@ import { decode } from '../../decode.js';
 import { bytes } from '../../format.js';
 import { describeLogs } from '../../logs.js';
 import { isOffline } from '../../outages.js';
+import { readToEnd } from '../../stream.js';
 import { BackwardLane, ForwardLane } from './lanes.js';
 import { byTime } from './matches.js';
 
@@ -48,8 +49,6 @@ export class Browser {
     unreadable = [];
     /** Whether the filter has left out records that it could not test. */
     hasUntested = false;
-    /** Whether an open transaction keeps committed records from being read. */
-    isHeldBack = false;
     /** @type {Range[]} the offsets that the chosen partitions had at the first page */
     ranges = [];
     #fromMs = -Infinity;
@@ -83,7 +82,8 @@ export class Browser {
         this.#backwards = from.kind === 'latest';
         this.#fromMs = from.kind === 'time' ? from.timeMs : -Infinity;
         this.ranges = await this.#ranges();
-        return this.#page([await this.#from(from, this.isCommitted ? await this.#stable(this.ranges) : this.ranges)]);
+        if (this.isCommitted) await this.#awaitTransactions(this.ranges);
+        return this.#page([await this.#from(from, this.ranges)]);
     }
 
     async more() {
@@ -122,14 +122,18 @@ export class Browser {
         return readable.map((/** @type {any} */ p) => ({ partition: p.partition, start: p.logStartOffset, end: p.highWatermark }));
     }
 
-    /** @param {Range[]} ranges they end at the first open transaction */
-    async #stable(ranges) {
+    /**
+     * A stream to the end waits for the open transactions, and fails if they last too long.
+     *
+     * @param {Range[]} ranges
+     */
+    async #awaitTransactions(ranges) {
         const { partitions } = await this.#call('listOffsets', {
             isolationLevel: 'read_committed', partitions: ranges.map((r) => ({ topic: this.topic, partition: r.partition, timestamp: 'latest' })),
         });
         throwFirstError(partitions);
-        this.isHeldBack = ranges.some((r, i) => partitions[i].offset < r.end);
-        return ranges.map((r, i) => ({ ...r, end: Math.min(r.end, partitions[i].offset) }));
+        const held = ranges.filter((r, i) => partitions[i].offset < r.end).map((r) => r.partition);
+        if (held.length > 0) await readToEnd(this.topic, { partition: held.join(), follow: 'false' }, { record: () => {} }, this.signal);
     }
 
     /**

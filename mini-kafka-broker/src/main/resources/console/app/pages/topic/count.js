@@ -7,7 +7,7 @@ import { fill, h } from '../../dom.js';
 import { count, counted } from '../../format.js';
 import { oneLine } from '../../forms.js';
 import { CSV_TYPE, DIALECTS, csvHead, csvRow, fieldCell } from './csv.js';
-import { HELD_BACK, save } from './download.js';
+import { save } from './download.js';
 import { untestedText } from './filter.js';
 import { Tally, groupingBy } from './tally.js';
 import { suggestedPaths } from './view.js';
@@ -70,10 +70,9 @@ export function countDialog(topic, shown, selection, view, pageSignal) {
  * @param {string} title
  * @param {Row[]} rows
  */
-function summary({ total, missing, isHeldBack, hasGap, progress }, title, rows) {
+function summary({ total, missing, hasGap, progress }, title, rows) {
     const hints = [
         total > 0 && missing === total && `No record has ${title}.`,
-        isHeldBack && HELD_BACK,
         hasGap && 'Some records were deleted before they could be counted.',
         progress && untestedText(progress),
     ].filter(Boolean);

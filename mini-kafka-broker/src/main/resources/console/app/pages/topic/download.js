@@ -15,8 +15,6 @@ import { FILES } from './files.js';
  *   reads the first page of all that the fields of the page select, from the oldest on
  */
 
-export const HELD_BACK = 'The records from an open transaction on are left out until it ends.';
-
 const PAGE = 1000;
 const MOST_RECORDS = 10_000;
 const MOST_BYTES = 32 * 1024 * 1024;
@@ -52,8 +50,8 @@ export function downloadDialog(topic, shown, selection, view, pageSignal) {
         button.disabled = true;
         try {
             const file = FILES[kind.value];
-            const { records, isAll, isSure, isHeldBack } = which.value === 'shown'
-                ? { records: committed, isAll: true, isSure: true, isHeldBack: false }
+            const { records, isAll, isSure } = which.value === 'shown'
+                ? { records: committed, isAll: true, isSure: true }
                 : await matches(topic, selection, (text) => fill(status, text), signal);
             const lines = [];
             for (let size = 0; lines.length < records.length && size < MOST_BYTES;) {
@@ -65,7 +63,6 @@ export function downloadDialog(topic, shown, selection, view, pageSignal) {
             save(`${topic}.${file.ending}`, content);
             fill(status, `${counted(lines.length, 'record')} saved, ${bytes(content.size)}. `,
                 !(isAll && lines.length === records.length) && h('p', { class: 'hint' }, 'There are more records than the limit allows.'),
-                isHeldBack && h('p', { class: 'hint' }, HELD_BACK),
                 !isSure && h('p', { class: 'hint' }, 'Some records may be missing, because the filter could not test them.'));
         } catch (e) {
             if (!signal.aborted) fill(status, errorBox(/** @type {Error} */ (e)));
@@ -95,7 +92,7 @@ async function matches(topic, selection, tell, signal) {
     const isAll = !browser.hasMore && records.length <= MOST_RECORDS;
     records.splice(MOST_RECORDS);
     await decode(records, signal);
-    return { records, isAll, isSure: !browser.hasUntested, isHeldBack: browser.isHeldBack };
+    return { records, isAll, isSure: !browser.hasUntested };
 }
 
 /**

@@ -1,6 +1,6 @@
 // @ts-check
 import { count } from '../../format.js';
-import { readStream, streamPath } from '../../stream.js';
+import { readToEnd } from '../../stream.js';
 import { wholeRecord } from './browse.js';
 import { fieldsOf, parseColumns, wholeField } from './view.js';
 
@@ -34,8 +34,6 @@ export function groupingBy(text, view) {
 
 export class Tally {
     total = 0;
-    /** Whether an open transaction keeps records from being counted. */
-    isHeldBack = false;
     /** Counted records that lack the field. */
     missing = 0;
     /** Whether records were deleted before they could be read. */
@@ -66,22 +64,11 @@ export class Tally {
      * @param {AbortSignal} signal
      */
     async read(topic, params, signal) {
-        const failure = new AbortController();
-        const over = AbortSignal.any([signal, failure.signal]);
-        await readStream(streamPath(topic, { ...params, limit: '', decode: String(this.#grouping !== null) }), {
-            record: (record) => {
-                try {
-                    this.#receive(record);
-                } catch (e) {
-                    failure.abort(e);
-                }
-            },
-            waiting: () => (this.isHeldBack = true),
+        await readToEnd(topic, { ...params, limit: '', decode: String(this.#grouping !== null) }, {
+            record: (record) => this.#receive(record),
             gap: () => (this.hasGap = true),
             end: (progress) => (this.progress = progress),
-            failed: (error) => failure.abort(error),
-        }, over);
-        over.throwIfAborted();
+        }, signal);
         for (const record of this.#long) this.#add(await wholeRecord(topic, record, signal));
     }
 

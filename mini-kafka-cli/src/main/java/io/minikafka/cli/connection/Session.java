@@ -6,8 +6,10 @@ import io.minikafka.admin.TopicListing;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.failure.Failures;
+import io.minikafka.common.TopicPartition;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.DescribeCluster;
+import io.minikafka.common.api.ListOffsets;
 import io.minikafka.common.api.Settlement;
 import io.minikafka.common.config.Nearest;
 import io.minikafka.common.error.BrokerException;
@@ -20,6 +22,7 @@ import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -30,6 +33,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** An admin client for commands, which wait for each answer. Failures are {@link CliException}s. */
@@ -154,6 +158,17 @@ public final class Session implements AutoCloseable {
     /** Sends a request of the JSON-RPC protocol and waits for its result. In a cluster, any broker answers for all. */
     public <R> R call(RpcCall<R> request) {
         return get(calling(request));
+    }
+
+    /** The offsets of all partitions in the request. It waits for new leaders. */
+    public Map<TopicPartition, Long> offsets(ListOffsets.Request request) {
+        return retrying(() -> call(request).partitions.stream()
+                .collect(Collectors.toMap(found -> found.partition, found -> {
+                    if (found.error.isPresent()) {
+                        throw failure(found.error.get().exception());
+                    }
+                    return found.offset;
+                })));
     }
 
     /** Repeats calls while they fail with a retriable error, for example because a coordinator moves, until {@code --timeout}. */

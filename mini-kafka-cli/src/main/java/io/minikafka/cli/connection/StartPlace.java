@@ -60,4 +60,9 @@ public record StartPlace(Kind kind, long number) {
     private static StartPlace time(Instant instant) {
         return new StartPlace(Kind.TIME, Math.max(0, instant.toEpochMilli()));
     }
+
+    /** As the end of a range: no record from this offset on belongs to it. */
+    public long offsetLimit() {
+        return kind == Kind.OFFSET ? number : Long.MAX_VALUE;
+    }
 }

@@ -35,13 +35,12 @@ record CopyPlan(CopyJob job, boolean isFurther, CopyOptions options, SourceReade
         List<Long> firsts = reader.offsets(EARLIEST);
         StartPlace end = options.end();
         List<Long> ends = reader.offsets(end);
-        long limit = end.kind() == StartPlace.Kind.OFFSET ? end.number() : Long.MAX_VALUE;
         List<Range> ranges = new ArrayList<>();
         for (int partition = 0; partition < job.sourcePartitions(); partition++) {
             long first = firsts.get(partition);
             // Whether deleted records of a pending chunk are missing is known only when it is settled.
             long from = Math.max(at.sourceOffset(partition), Math.min(first, at.readOffset(partition)));
-            long until = Math.max(from, Math.min(limit, ends.get(partition)));
+            long until = Math.max(from, Math.min(end.offsetLimit(), ends.get(partition)));
             ranges.add(remainderOf(new Range(partition, from, until), first));
         }
         return ranges;

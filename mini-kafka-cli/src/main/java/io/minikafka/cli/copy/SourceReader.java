@@ -5,7 +5,6 @@ import io.minikafka.cli.connection.StartPlace;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.records.AssignedSource;
-import io.minikafka.cli.records.CommittedSource;
 import io.minikafka.cli.records.FilterOptions;
 import io.minikafka.cli.records.RecordFilter;
 import io.minikafka.cli.records.Source;
@@ -122,12 +121,6 @@ final class SourceReader implements AutoCloseable {
             Consumer<Chunk> chunks) {
         read(ranges, each.andThen(record -> chunker.add(record, chunks)));
         chunker.take().ifPresent(chunks);
-    }
-
-    /** Says on standard error if an open transaction holds back records of the source. */
-    void reportOpenTransaction() {
-        consumer.assign(job.sources());
-        new CommittedSource(streams, common, consumer, new AssignedSource(consumer, Map.of())).lookForMore();
     }
 
     @Override

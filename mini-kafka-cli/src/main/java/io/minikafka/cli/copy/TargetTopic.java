@@ -168,14 +168,7 @@ final class TargetTopic {
                         .mapToObj(partition -> new TopicPartition(name, partition))
                         .map(one -> new ListOffsets.Partition(one, Optional.of(topicId()), timestamp))
                         .toList());
-        return session.retrying(() -> session.call(request).partitions.stream()
-                .map(found -> {
-                    if (found.error.isPresent()) {
-                        throw session.failure(found.error.get().exception());
-                    }
-                    return found.offset;
-                })
-                .toList());
+        return List.copyOf(new TreeMap<>(session.offsets(request)).values());
     }
 
     private TopicDescription load() {

@@ -7,6 +7,7 @@ import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.failure.Failures;
 import io.minikafka.cli.records.FilterOptions;
+import io.minikafka.cli.records.OpenTransactions;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.cli.terminal.Interrupts;
@@ -103,6 +104,9 @@ public final class TopicsCopy implements Callable<Integer> {
             OptionalInt wanted = partitions == null ? OptionalInt.empty() : OptionalInt.of(partitions);
             TargetTopic target = TargetTopic.plan(session, source, targetName, wanted, configs);
             CopyJob first = CopyJob.first(source, target, options.selection(filter));
+            new OpenTransactions(streams)
+                    .in(session, first.sources(), options.end().offsetLimit())
+                    .await(session);
             boolean isFurther = target.exists() && Checkpoints.isFurther(session, first);
             run(session, isFurther ? first.further() : first, isFurther, target);
         } catch (BrokerException e) {
@@ -145,7 +149,6 @@ public final class TopicsCopy implements Callable<Integer> {
                 CopyWriter writer = new CopyWriter(checkpoints, log, encoder, tally, log.newProducerId());
                 skipped = new CopyRun(plan, reader, target, checkpoints, log, writer).copy(warnings::check);
             }
-            reader.reportOpenTransaction();
             report(tally.records(), skipped, isNew, stored.isPresent());
         }
     }

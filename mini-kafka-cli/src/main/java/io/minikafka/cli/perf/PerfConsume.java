@@ -2,7 +2,9 @@ package io.minikafka.cli.perf;
 
 import io.minikafka.cli.connection.ClientSettings;
 import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.records.OpenTransactions;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Progress;
 import io.minikafka.cli.terminal.Streams;
@@ -58,6 +60,13 @@ public final class PerfConsume implements Callable<Integer> {
                 .mapToObj(partition -> new TopicPartition(topic.name(), partition))
                 .toList();
         streams.interrupts().explain("the measurement was interrupted", "--records N makes it shorter");
+        if (!"read_uncommitted".equals(consumerSettings.get("isolation.level"))) {
+            try (Session session = new Session(common, AclOperation.READ)) {
+                new OpenTransactions(streams)
+                        .in(session, partitions, Long.MAX_VALUE)
+                        .await(session);
+            }
+        }
         ByteArrayDeserializer bytes = new ByteArrayDeserializer();
         try (MiniKafkaConsumer<byte[], byte[]> consumer = new MiniKafkaConsumer<>(consumerSettings, bytes, bytes)) {
             consumer.assign(partitions);

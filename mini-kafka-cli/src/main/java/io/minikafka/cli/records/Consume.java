@@ -41,7 +41,7 @@ import picocli.CommandLine.Parameters;
         name = "consume",
         description = {
             "Prints the records of topics, one on each line. Exits at the end of the topics, unless "
-                    + "--follow is given.",
+                    + "--follow is given. It waits for the transactions that are open at its start, and fails if they outlast --timeout.",
             "A key or value that has a schema in the registry is printed as JSON.",
             "With --group it reads as a member of that group, and commits the offsets of the records that it has printed."
         })
@@ -49,6 +49,7 @@ public final class Consume implements Callable<Integer> {
     private static final String EARLIEST = "earliest";
 
     private final Streams streams;
+    private final OpenTransactions transactions;
     private final Map<TopicPartition, Long> starts = new HashMap<>(); // of the partitions that do not start at earliest
 
     @Mixin
@@ -123,6 +124,7 @@ public final class Consume implements Callable<Integer> {
 
     public Consume(Streams streams) {
         this.streams = streams;
+        this.transactions = new OpenTransactions(streams);
     }
 
     @Override
@@ -143,17 +145,23 @@ public final class Consume implements Callable<Integer> {
         ByteArrayDeserializer bytes = new ByteArrayDeserializer();
         try (decoder;
                 MiniKafkaConsumer<byte[], byte[]> consumer = new MiniKafkaConsumer<>(clientSettings, bytes, bytes)) {
+            boolean isCommitted = "read_committed".equals(clientSettings.get("isolation.level"));
             List<TopicPartition> chosen;
             Source all;
             try (Session session = new Session(common, AclOperation.READ)) {
                 topics = List.copyOf(TopicSelection.names(session, topics));
                 chosen = choosePartitions(session);
+                if (isCommitted && !follow) {
+                    transactions.in(session, chosen, end.offsetLimit());
+                }
+                if (max == null || last != null || place.timeMs().isPresent()) { // else it may not need the end
+                    transactions.await(session);
+                }
                 all = group == null
                         ? assigned(consumer, chosen, place, listed, end, selection)
                         : asMember(consumer, clientSettings);
             }
-            boolean isCommitted = "read_committed".equals(clientSettings.get("isolation.level"));
-            Source source = isCommitted ? new CommittedSource(streams, common, consumer, all) : all;
+            Source source = isCommitted ? watched(all, consumer) : all;
             var mode = new ConsumeLoop.Mode(
                     max == null ? Long.MAX_VALUE : max,
                     follow,
@@ -180,6 +188,19 @@ public final class Consume implements Callable<Integer> {
                     ? new CliException(ExitCode.USAGE, e.getMessage(), "", e)
                     : Failures.of(e, AclOperation.READ);
         }
+    }
+
+    /** If no record comes, the reason may be an open transaction. */
+    private Source watched(Source source, MiniKafkaConsumer<?, ?> consumer) {
+        Duration quiet = Duration.ofMillis(Math.min(OpenTransactions.QUIET.toMillis(), common.timeoutMs()));
+        return new WatchedSource(source, quiet, () -> {
+            try (Session session = new Session(common, AclOperation.READ)) {
+                transactions.await(session);
+                if (follow) {
+                    transactions.sayOnce(session, consumer.assignment());
+                }
+            }
+        });
     }
 
     private static CliException stoppedBeforePrinting() {
@@ -225,7 +246,12 @@ public final class Consume implements Callable<Integer> {
                         List.of(key), Map.of(key.name(), clientSettings.getOrDefault(key.name(), "5000")))
                 .get(key));
         return new GroupSource(
-                consumer, topics, follow, Duration.ofMillis(common.timeoutMs()), filter.isInBroker(), interval);
+                consumer,
+                topics,
+                follow ? Optional.empty() : Optional.of(transactions),
+                Duration.ofMillis(common.timeoutMs()),
+                filter.isInBroker(),
+                interval);
     }
 
     private Source assigned(
@@ -236,7 +262,7 @@ public final class Consume implements Callable<Integer> {
             StartPlace end,
             RecordFilter selection) {
         consumer.assign(chosen);
-        Map<TopicPartition, Long> latest = consumer.endOffsets(chosen);
+        Map<TopicPartition, Long> latest = transactions.endOffsets(consumer, chosen);
         StartOffsets offsets = new StartOffsets(consumer, latest);
         offsets.seek(last == null ? place : StartPlace.LATEST);
         if (place.kind() != StartPlace.Kind.EARLIEST) {

@@ -14,6 +14,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Reads as a member of a group: each assigned partition to its end at the time of the assignment, or without an end. */
@@ -23,7 +24,7 @@ final class GroupSource implements Source {
     private static final long UNKNOWN = -1;
 
     private final MiniKafkaConsumer<byte[], byte[]> consumer;
-    private final boolean endless;
+    private final Optional<OpenTransactions> toEnd;
     private final boolean isFiltered;
     private final long assignmentTimeoutNanos;
     private final long startNanos = System.nanoTime();
@@ -35,6 +36,7 @@ final class GroupSource implements Source {
     private boolean isPolling;
 
     /**
+     * @param toEnd gives the ends; empty to read on for ever
      * @param assignmentTimeout for the first partition, since other members may own all of them
      * @param isFiltered whether the broker leaves out records, which count as processed
      * @param commitInterval how long a commit waits, so that a closed output shows before
@@ -42,14 +44,14 @@ final class GroupSource implements Source {
     GroupSource(
             MiniKafkaConsumer<byte[], byte[]> consumer,
             List<String> topics,
-            boolean endless,
+            Optional<OpenTransactions> toEnd,
             Duration assignmentTimeout,
             boolean isFiltered,
             Duration commitInterval) {
         this.commitIntervalNanos = commitInterval.toNanos();
         this.isFiltered = isFiltered;
         this.consumer = consumer;
-        this.endless = endless;
+        this.toEnd = toEnd;
         this.assignmentTimeoutNanos = assignmentTimeout.toNanos();
         consumer.subscribe(topics, new Assignment());
     }
@@ -90,7 +92,7 @@ final class GroupSource implements Source {
         } finally {
             isPolling = false;
         }
-        if (ends.isEmpty() && !endless && System.nanoTime() - startNanos > assignmentTimeoutNanos) {
+        if (ends.isEmpty() && toEnd.isPresent() && System.nanoTime() - startNanos > assignmentTimeoutNanos) {
             requireCoordinator();
             if (consumer.groupMetadata().generationId() <= 0) {
                 throw new CliException(
@@ -123,14 +125,14 @@ final class GroupSource implements Source {
                 }
             });
         }
-        if (endless || ends.isEmpty()) {
+        if (toEnd.isEmpty() || ends.isEmpty()) {
             return false;
         }
         List<TopicPartition> unknown = ends.keySet().stream()
                 .filter(partition -> ends.get(partition) == UNKNOWN)
                 .toList();
         if (!unknown.isEmpty()) {
-            ends.putAll(consumer.endOffsets(unknown));
+            ends.putAll(toEnd.get().endOffsets(consumer, unknown));
         }
         return ends.entrySet().stream().allMatch(end -> consumer.position(end.getKey()) >= end.getValue());
     }

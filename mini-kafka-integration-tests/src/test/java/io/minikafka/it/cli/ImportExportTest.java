@@ -235,26 +235,6 @@ final class ImportExportTest extends CliTestBase {
     }
 
     @Test
-    void consumeSaysThatAnOpenTransactionHoldsRecordsBack() {
-        produce("open", "plain", "--create");
-        StringSerializer text = new StringSerializer();
-        try (var producer = new MiniKafkaProducer<>(
-                Map.of("bootstrap.servers", address(), "transactional.id", "open"), text, text)) {
-            producer.initTransactions();
-            producer.beginTransaction();
-            producer.send(new ProducerRecord<>("open", "undecided")).join();
-
-            assertThat(command("consume open").out()).isEqualTo("plain\n");
-            assertThat(command("consume open --json").err())
-                    .contains("open transaction", "open-0")
-                    .hasLineCount(1);
-            ok(command("consume open --json -n 1"));
-            ok(command("consume open --json --isolation-level read_uncommitted"));
-            producer.commitTransaction();
-        }
-    }
-
-    @Test
     void recordsAreCountedByAField() {
         ok(pipe("{`country`:`DE`}\n{`country`:`FR`}\n{`country`:`FR`}\n{}", "produce shop --create"));
 

@@ -56,7 +56,7 @@ final class ConsoleCountsTest extends ConsoleTestBase {
                         "{\"country\":null}",
                         "no JSON",
                         "{\"country\":\"DE\",\"long\":\"" + "x".repeat(1_100_000) + "\"}"));
-        rpc.produceInTransaction("shopper", "shop", "open");
+        rpc.call("endTxn", "{" + rpc.produceInTransaction("shopper", "shop", "aborted") + ",'committed':false}");
         open("topics/shop");
         browser.click("#count");
 
@@ -65,7 +65,6 @@ final class ConsoleCountsTest extends ConsoleTestBase {
         countBy("a, b", "By has 2 fields; allowed: at most 1");
         countBy("value.country", "5 records with 3 values");
 
-        assertThat(browser.textOf("#counts")).contains("The records from an open transaction on are left out");
         assertThat(browser.download("#save-counts", folder))
                 .isEqualTo("\ufeff\"value.country\",\"count\"\r\n\"DE\",2\r\n,2\r\n\"'=1\",1\r\n");
         browser.screen(360, 740);

@@ -16,6 +16,11 @@ import org.openqa.selenium.Keys;
 final class ConsoleGapsTest extends ConsoleTestBase {
     private static final String SUBMIT = "dialog footer [type=submit]:last-child";
 
+    @Override
+    int httpTimeoutMs() {
+        return 3000;
+    }
+
     private void deleteBefore(String topic, int offset) {
         rpc.call("deleteRecords", "{'partitions':[{'topic':'" + topic + "','partition':0,'offset':" + offset + "}]}");
     }
@@ -91,22 +96,30 @@ final class ConsoleGapsTest extends ConsoleTestBase {
                 0,
                 "[{'value':'new','timestamp':" + now + "},{'value':'old','timestamp':" + (now - 7_200_000) + "}]");
         rpc.call("endTxn", "{" + rpc.produceInTransaction("gives-up", "mixed", "aborted") + ",'committed':false}");
-        rpc.produceInTransaction("waits", "mixed", "open");
+        String waits = rpc.produceInTransaction("waits", "mixed", "open");
         rpc.produce("mixed", 0, "[{'value':'behind'}]");
 
         open("topics/mixed?from=time&at=1h");
         browser.awaitText("#record-status", "4 records");
         assertThat(browser.textOf("#records tbody")).doesNotContain("old");
+        browser.click("#count");
+        browser.click(SUBMIT);
+        browser.awaitText("#counts", "an open transaction has held back the records of mixed-0");
+        browser.clickText("dialog footer", "Close");
         browser.click("#download");
         browser.choose("dialog [name=kind]", "plain");
+        browser.click(SUBMIT);
+        browser.awaitText("dialog", "an open transaction has held back the records of mixed-0");
+        rpc.call("endTxn", "{" + waits + ",'committed':false}");
 
         assertThat(browser.download(SUBMIT, folder).lines().skip(1))
-                .containsExactly("0,0," + Instant.ofEpochMilli(now) + ",,\"new\",");
-        browser.awaitText("dialog", "The records from an open transaction on are left out");
+                .satisfiesExactly(
+                        line -> assertThat(line).isEqualTo("0,0," + Instant.ofEpochMilli(now) + ",,\"new\","),
+                        line -> assertThat(line).contains("behind"));
         browser.clickText("dialog footer", "Close");
         browser.click("#count");
         browser.click(SUBMIT);
-        browser.awaitText("#counts", "1 recordThe records from an open transaction on");
+        browser.awaitText("#counts", "2 records");
     }
 
     @Test

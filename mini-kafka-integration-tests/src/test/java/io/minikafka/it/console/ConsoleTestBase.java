@@ -40,7 +40,15 @@ abstract class ConsoleTestBase {
 
     final void startBroker(int port) throws IOException {
         broker = ServedBroker.start(
-                folder.resolve("data"), "port=" + port, "num.network.threads=1", "offsets.topic.num.partitions=1");
+                folder.resolve("data"),
+                "port=" + port,
+                "num.network.threads=1",
+                "offsets.topic.num.partitions=1",
+                "http.request.timeout.ms=" + httpTimeoutMs());
+    }
+
+    int httpTimeoutMs() {
+        return 30_000;
     }
 
     final void stopBroker() {

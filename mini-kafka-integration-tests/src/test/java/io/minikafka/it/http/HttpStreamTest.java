@@ -138,6 +138,44 @@ final class HttpStreamTest extends HttpTestBase {
         return producer;
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "from=earliest&follow=false, a open b c",
+        "from=earliest&until=latest, a open b c",
+        "from=earliest&until=2999-01-01T00:00:00Z, a open b c",
+        "from=earliest&until=3&follow=false, a open b",
+        "from=3&follow=false, c",
+        "from=earliest&search=c&follow=false, c"
+    })
+    void aStreamToTheEndWaitsForAnOpenTransaction(String query, String expected) throws IOException {
+        startWithTopic(1);
+        produce(0, "a");
+        String producer = openTransaction("open");
+        produce(0, "b", "c");
+        RawHttp stream = stream(query);
+
+        client.call("endTxn", "{" + producer + ",committed:true}").result();
+
+        assertThat(String.join(" ", valuesToEnd(stream, new ArrayList<>()))).isEqualTo(expected);
+    }
+
+    @Test
+    void aStreamToTheEndFailsIfTheTransactionOutlastsTheTimeout() throws IOException {
+        startWithTopic(1, "http.request.timeout.ms=1000");
+        produce(0, "a");
+        openTransaction("open");
+        RawHttp stream = stream("from=earliest" + TO_END);
+
+        Event last = stream.readEvent();
+        while (!List.of("end", "failed").contains(last.type())) {
+            last = stream.readEvent();
+        }
+
+        assertThat(last.type()).isEqualTo("failed");
+        assertThat(last.data()).contains("an open transaction has held back the records of orders-0 from offset 1 on");
+        assertThat(values("from=earliest&until=1" + TO_END)).containsExactly("a");
+    }
+
     @Test
     void aStreamTellsHowTheTransactionsOfItsRecordsEnd() throws IOException {
         startWithTopic(1);
@@ -147,13 +185,10 @@ final class HttpStreamTest extends HttpTestBase {
 
         JsonNode open = all.readRecord().json();
         assertThat(open.get("transaction").asText()).isEqualTo("open");
-        List<Event> others = new ArrayList<>();
-        assertThat(valuesToEnd(stream("from=earliest" + TO_END), others)).isEmpty();
         committed.readEvent();
-        for (Event waiting : List.of(others.get(1), committed.readEvent())) {
-            assertThat(waiting.type()).isEqualTo("waiting");
-            assertThat(waiting.json()).isEqualTo(RawClient.JSON.readTree("{partition:0,offset:0}"));
-        }
+        Event waiting = committed.readEvent();
+        assertThat(waiting.type()).isEqualTo("waiting");
+        assertThat(waiting.json()).isEqualTo(RawClient.JSON.readTree("{partition:0,offset:0}"));
         client.call("endTxn", "{" + first + ",committed:false}").result();
         Event aborted = all.readEvent();
         String second = openTransaction("kept");

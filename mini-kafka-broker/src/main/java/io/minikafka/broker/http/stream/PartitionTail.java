@@ -119,7 +119,7 @@ final class PartitionTail implements Runnable {
     }
 
     /** Whether an open transaction holds back the next record. */
-    boolean waitsAtTransaction() {
+    private boolean waitsAtTransaction() {
         Fetch.Offsets ends = partition.offsets();
         return isolation == IsolationLevel.READ_COMMITTED
                 && ends.lastStableOffset <= nextOffset

@@ -6,6 +6,7 @@ import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
 import io.netty.buffer.ByteBuf;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -45,6 +46,7 @@ final class StreamReader {
     private final String idSuffix;
     private final IntFunction<List<PartitionTail>> added;
     private final LongSupplier nanoTime;
+    private final Duration timeout;
     private final Deque<PartitionTail> ready;
     private final Queue<PartitionTail> woken = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean inUse = new AtomicBoolean(); // for ever once it is closed
@@ -73,6 +75,7 @@ final class StreamReader {
      * Reads partitions whose ranges are set.
      *
      * @param added returns the partitions of the topic from a number on
+     * @param timeout how long a stream that reads to the end waits for an open transaction
      */
     StreamReader(
             List<PartitionTail> tails,
@@ -80,13 +83,15 @@ final class StreamReader {
             StreamRequest request,
             EventId ids,
             StreamFilter filter,
-            LongSupplier nanoTime) {
+            LongSupplier nanoTime,
+            Duration timeout) {
         this.tails = new ArrayList<>(tails);
         this.added = added;
         this.filter = filter;
         this.request = request;
         this.idSuffix = ids.suffix();
         this.nanoTime = nanoTime;
+        this.timeout = timeout;
         this.ready = new ArrayDeque<>(tails);
         this.unfinished = tails.size();
         this.reportedNanos = nanoTime.getAsLong();
@@ -193,8 +198,17 @@ final class StreamReader {
             unfinished += more.size();
         }
         for (PartitionTail tail : tails) {
-            if (tail.countWaitingChecks() == CHECKS_BEFORE_WAITING) {
+            int checks = tail.countWaitingChecks();
+            if (checks == CHECKS_BEFORE_WAITING) {
                 add(StreamEvents.waiting(tail));
+            }
+            if (request.readsToEnd()
+                    && RecordStream.CHECK_INTERVAL.multipliedBy(checks).compareTo(timeout) >= 0) {
+                throw BrokerException.ofElement(
+                        ErrorCode.REQUEST_TIMED_OUT,
+                        "an open transaction has held back the records of " + tail.id() + " from offset "
+                                + tail.nextOffset() + " on for " + timeout.toMillis()
+                                + " ms (http.request.timeout.ms), so the result would be incomplete; try again when it has ended");
             }
         }
     }
@@ -215,9 +229,6 @@ final class StreamReader {
             case DONE -> {
                 ready.poll();
                 unfinished--;
-                if (tail.waitsAtTransaction()) {
-                    add(StreamEvents.waiting(tail));
-                }
                 if (unfinished == 0) {
                     finish("end");
                 }

@@ -119,6 +119,12 @@ record StreamRequest(
                         || timestampMs < until.get().number());
     }
 
+    /** Whether the stream ends without waiting for new records. */
+    boolean readsToEnd() {
+        return !follow
+                || until.filter(end -> end.kind() != StreamStart.Kind.OFFSET).isPresent();
+    }
+
     /** Whether the stream also sends the partitions that are added while it runs. */
     boolean followsTopic() {
         return follow && until.isEmpty() && partitions.isEmpty();

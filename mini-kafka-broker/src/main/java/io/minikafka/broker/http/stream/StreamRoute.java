@@ -19,6 +19,7 @@ import io.minikafka.broker.request.Responder;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.TopicRegistry;
+import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.ResourceType;
@@ -250,7 +251,8 @@ public final class StreamRoute implements RouteHandler {
                         request.isSearch() || request.decode()
                                 ? new StreamFilter(request, RecordDecoder.of(schemas, client::access))
                                 : null,
-                        nanoTime));
+                        nanoTime,
+                        config.requestTimeout()));
                 permit.started(() -> call.onLoop(stream::drain));
                 if (call.isDraining()) { // the broker has begun to stop during the search
                     stream.drain();
@@ -323,16 +325,15 @@ public final class StreamRoute implements RouteHandler {
                 : seen.getOrDefault(partition.id().partition(), -1L) + 1;
     }
 
+    /** The current end includes the records that an open transaction holds back. The stream waits for them. */
     private static long end(StreamRequest request, Partition partition, OffsetSearch search) {
-        if (request.until().isEmpty()) {
-            return request.follow() ? Long.MAX_VALUE : partition.latestOffset(request.isolation());
+        if (!request.readsToEnd()) {
+            return request.until().map(StreamStart::number).orElse(Long.MAX_VALUE);
         }
-        StreamStart until = request.until().get();
-        if (until.timeMs().isPresent()) { // even the last record may be older
-            return partition.latestOffset(request.isolation());
-        }
-        boolean yetToCome = until.kind() == StreamStart.Kind.OFFSET && request.follow();
-        return yetToCome ? until.number() : until.in(partition, request.isolation(), search);
+        return request.until()
+                .filter(until -> until.timeMs().isEmpty()) // even the last record may be older
+                .map(until -> until.in(partition, IsolationLevel.READ_UNCOMMITTED, search))
+                .orElseGet(() -> partition.latestOffset(IsolationLevel.READ_UNCOMMITTED));
     }
 
     static HttpRefusal refusal(BrokerException e) {

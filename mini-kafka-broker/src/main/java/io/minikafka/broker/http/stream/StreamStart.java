@@ -59,7 +59,7 @@ record StreamStart(Kind kind, long number) {
                         partition.logStartOffset(),
                         number <= partition.readableOffset(isolation)
                                 ? number
-                                : Math.min(number, partition.latestOffset(isolation)));
+                                : Math.min(number, partition.latestOffset(IsolationLevel.READ_UNCOMMITTED)));
             case TIME -> {
                 // Read first, so that no record is skipped that arrives after the search.
                 boolean knowsEnd = partition.offsets().highWatermark >= 0;

@@ -121,11 +121,16 @@ record Lookups(QueueCalls calls) {
 
     /** Where the committed records of partitions begin or end. The elements may have errors. */
     Map<TopicPartition, ListOffsets.Found> offsets(List<TopicPartition> partitions, long timestamp) {
+        return offsets(partitions, timestamp, IsolationLevel.READ_COMMITTED);
+    }
+
+    Map<TopicPartition, ListOffsets.Found> offsets(
+            List<TopicPartition> partitions, long timestamp, IsolationLevel isolation) {
         List<ListOffsets.Partition> asked = partitions.stream()
                 .map(one -> new ListOffsets.Partition(one, Optional.empty(), timestamp))
                 .collect(Collectors.toList());
         Map<TopicPartition, ListOffsets.Found> offsets = new HashMap<>();
-        calls.call(new ListOffsets.Request(IsolationLevel.READ_COMMITTED, asked))
+        calls.call(new ListOffsets.Request(isolation, asked))
                 .partitions
                 .forEach(found -> offsets.put(found.partition, found));
         return offsets;

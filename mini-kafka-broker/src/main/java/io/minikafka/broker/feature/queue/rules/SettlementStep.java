@@ -1,5 +1,6 @@
 package io.minikafka.broker.feature.queue.rules;
 
+import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.OffsetRanges;
 import io.minikafka.common.RedrivePosition;
 import io.minikafka.common.TopicPartition;
@@ -173,8 +174,15 @@ public final class SettlementStep {
     private List<LetterRange> pending(Map<TopicPartition, RedrivePosition> positions) {
         List<TopicPartition> partitions = Lookups.partitions(topic.metadata);
         List<LetterRange> ranges = new ArrayList<>();
+        var written = lookups.offsets(partitions, ListOffsets.LATEST, IsolationLevel.READ_UNCOMMITTED);
         lookups.offsets(partitions, ListOffsets.LATEST).forEach((partition, end) -> {
-            Lookups.check(end.error);
+            Lookups.check(end.error.or(() -> written.get(partition).error));
+            if (end.offset < written.get(partition).offset) { // clients repeat the request until their timeout
+                throw new BrokerException(
+                        ErrorCode.CONCURRENT_TRANSACTIONS,
+                        "an open transaction holds back the records of " + partition + " from offset " + end.offset
+                                + " on, so the result would be incomplete");
+            }
             ranges.add(new LetterRange(
                     partition.partition(), positions.get(partition).offset(), end.offset));
         });
