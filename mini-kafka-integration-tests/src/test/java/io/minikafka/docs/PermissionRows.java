@@ -203,6 +203,11 @@ final class PermissionRows {
                     "retries with force",
                     "DESCRIBE group, DESCRIBE_CONFIGS group, READ group, DESCRIBE topic, READ topic, WRITE topic, DESCRIBE transactional id, WRITE transactional id",
                     "{groupId:'NAME',action:'retry',force:true}"),
+            json(
+                    "deleteOffsets",
+                    "",
+                    "DELETE group, READ topic",
+                    "{groupId:'NAME',partitions:[{topic:'NAME',partition:0}]}"),
             json("deleteShareGroupOffsets", "", "DELETE group, READ topic", "{groupId:'NAME',topics:['NAME']}"),
             json(
                     "registerSchema",

@@ -417,12 +417,12 @@ public final class Group {
     }
 
     /** Removes commits of topics that the group does not subscribe to. */
-    OffsetCommit.Result deleteOffsets(List<TopicPartition> partitions) {
+    OffsetCommit.Result deleteOffsets(List<TopicPartition> partitions, boolean dryRun) {
         requireCommitsOffsets();
         if (!journal.metadata().classicType().orElse(ConsumerProtocol.TYPE).equals(ConsumerProtocol.TYPE)) {
             checkEmpty("they are no consumers, so the broker cannot tell which topics they read");
         }
-        return new OffsetDeletion(id, members, offsets, topics.get()).delete(partitions);
+        return new OffsetDeletion(id, members, offsets, topics.get()).delete(partitions, dryRun);
     }
 
     /** Ends all waiting and frees the memory. The records stay. */

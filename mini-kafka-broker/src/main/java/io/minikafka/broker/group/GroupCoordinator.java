@@ -22,6 +22,7 @@ import io.minikafka.broker.group.model.RequestChecks;
 import io.minikafka.broker.group.offsets.OffsetMove;
 import io.minikafka.broker.group.offsets.PermittedCommits;
 import io.minikafka.broker.group.offsets.PermittedFetches;
+import io.minikafka.broker.group.offsets.RedriveCommits;
 import io.minikafka.broker.group.store.GroupContext;
 import io.minikafka.broker.group.store.GroupMemory;
 import io.minikafka.broker.security.Access;
@@ -32,6 +33,7 @@ import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.api.AlterOffsets;
 import io.minikafka.common.api.ConsumerGroupHeartbeat;
 import io.minikafka.common.api.DeleteGroups;
+import io.minikafka.common.api.DeleteOffsets;
 import io.minikafka.common.api.DescribeGroups;
 import io.minikafka.common.api.ListGroups;
 import io.minikafka.common.api.OffsetCommit;
@@ -319,17 +321,19 @@ public final class GroupCoordinator {
     }
 
     /** Removes commits; with an error for each partition that does not exist, or whose topic members subscribe to. */
-    public CompletableFuture<OffsetCommit.Result> deleteOffsets(
-            Access access, String groupId, List<TopicPartition> partitions) {
+    public CompletableFuture<OffsetCommit.Result> deleteOffsets(Access access, DeleteOffsets.Request request) {
+        String groupId = request.groupId;
         access.require(AclOperation.DELETE, ResourceType.GROUP, groupId);
         Permitted<TopicPartition> permitted =
-                access.permitted(AclOperation.READ, ResourceType.TOPIC, partitions, TopicPartition::topic);
+                access.permitted(AclOperation.READ, ResourceType.TOPIC, request.partitions, TopicPartition::topic);
         CompletableFuture<OffsetCommit.Result> deleted = change(
                 access,
                 groupId,
                 group -> {
                     group.requireExists(groupId.isEmpty() ? ErrorCode.INVALID_GROUP_ID : ErrorCode.GROUP_ID_NOT_FOUND);
-                    return CompletableFuture.completedFuture(group.deleteOffsets(permitted.elements()));
+                    RedriveCommits.requireNoPosition(
+                            groupId, group.offsets(), group.context().config().live());
+                    return CompletableFuture.completedFuture(group.deleteOffsets(permitted.elements(), request.dryRun));
                 },
                 () -> {});
         return deleted.thenApply(result -> new OffsetCommit.Result(permitted.complete(

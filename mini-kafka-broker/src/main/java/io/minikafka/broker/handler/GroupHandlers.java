@@ -48,6 +48,7 @@ public record GroupHandlers(
                         Handler.<DescribeGroups.Request, DescribeGroups.Result>of(lag::describe))
                 .with(ApiMethod.DESCRIBE_LAG, Handler.<DescribeLag.Request, DescribeLag.Result>of(lag::describe))
                 .with(ApiMethod.DELETE_GROUPS, Handler.of(groups::delete))
+                .with(ApiMethod.DELETE_OFFSETS, Handler.of(groups::deleteOffsets))
                 .with(
                         ApiMethod.ALTER_OFFSETS,
                         new AlterOffsetsHandler(offsets, otherOffsets, groups, dispatcher.offload()));

@@ -7,6 +7,7 @@ import io.minikafka.broker.group.model.GroupTopic;
 import io.minikafka.broker.group.model.OffsetChange;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.DeleteOffsets;
 import io.minikafka.common.api.TopicIdPartition;
 import io.minikafka.testing.Seeds;
 import java.util.List;
@@ -160,7 +161,8 @@ final class AddedPartitionsTest {
     }
 
     private static void delete(GroupHarness played, TopicPartition partition) {
-        GroupHarness.outcome(played.coordinator.deleteOffsets(Access.BROKER, GroupHarness.GROUP, List.of(partition)));
+        GroupHarness.outcome(played.coordinator.deleteOffsets(
+                Access.BROKER, new DeleteOffsets.Request(GroupHarness.GROUP, false, List.of(partition))));
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.minikafka.broker.group.classic.JoinedGroup;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.DeleteGroups;
+import io.minikafka.common.api.DeleteOffsets;
 import io.minikafka.common.error.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
@@ -450,7 +451,7 @@ final class ClassicGroupTest extends ClassicTestBase {
         stable(member());
 
         var results = harness.coordinator
-                .deleteOffsets(Access.BROKER, GROUP, List.of(order(0), refund))
+                .deleteOffsets(Access.BROKER, new DeleteOffsets.Request(GROUP, false, List.of(order(0), refund)))
                 .join()
                 .partitions;
 
@@ -470,7 +471,7 @@ final class ClassicGroupTest extends ClassicTestBase {
         stable(member(), unreadable);
 
         var results = harness.coordinator
-                .deleteOffsets(Access.BROKER, GROUP, List.of(refund))
+                .deleteOffsets(Access.BROKER, new DeleteOffsets.Request(GROUP, false, List.of(refund)))
                 .join()
                 .partitions;
 

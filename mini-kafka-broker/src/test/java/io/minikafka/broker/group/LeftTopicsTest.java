@@ -4,12 +4,17 @@ import static io.minikafka.broker.group.GroupHarness.order;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.group.model.GroupConfig;
+import io.minikafka.broker.group.model.LiveSettings;
+import io.minikafka.broker.security.Access;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.DeleteOffsets;
+import io.minikafka.common.api.OffsetCommit;
 import io.minikafka.common.api.UnreadRecord;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -97,6 +102,24 @@ final class LeftTopicsTest implements RecordTimes {
         harness.commit("", -1, 6, order(0));
 
         assertThat(isLagging()).isTrue();
+    }
+
+    @Test
+    void thePositionOfAQueuesRedrivesCannotBeDeletedByTopic() {
+        GroupHarness queues = new GroupHarness(new LiveSettings() {
+            @Override
+            public Optional<String> deadLetterTopic(String groupId) {
+                return Optional.of("orders");
+            }
+        });
+        OffsetCommit.Partition position = new OffsetCommit.Partition(order(0), Optional.empty(), 5, "");
+        queues.commit(new OffsetCommit.Request("mailers.redrive", "", -1, List.of(position)));
+
+        assertThat(queues.coordinator.deleteOffsets(
+                        Access.BROKER, new DeleteOffsets.Request("mailers.redrive", false, List.of(order(0)))))
+                .failsWithin(Duration.ZERO)
+                .withThrowableOfType(ExecutionException.class)
+                .withMessageContaining("has the position of the redrives");
     }
 
     @Test

@@ -213,6 +213,7 @@ final class ChangeAuditTest extends KafkaTestBase {
                         OK,
                         "{topics:[{name:'orders',set:{'max.message.bytes':'2000'}}],brokers:[{set:{'log.roll.ms':'604800000'}}]}"),
                 json("alterOffsets", "idle", OK, "{groupId:'idle',partitions:[{" + PARTITION + ",to:'latest'}]}"),
+                json("deleteOffsets", "idle", OK, "{groupId:'idle',partitions:[{" + PARTITION + "}]}"),
                 json("deleteShareGroupOffsets", "mailers", OK, "{groupId:'mailers',topics:['orders']}"),
                 json("deleteGroups", "idle", OK, "{groups:['idle']}"),
                 json("abortTransaction", "payments", OK, "{transactionalId:'payments'}"),

@@ -121,6 +121,7 @@ public final class Forwarder implements Forwarding {
                     OFFSET_COMMIT,
                     OFFSET_FETCH,
                     ALTER_OFFSETS,
+                    DELETE_OFFSETS,
                     TXN_OFFSET_COMMIT,
                     SHARE_GROUP_HEARTBEAT,
                     DELETE_SHARE_GROUP_OFFSETS ->

@@ -14,7 +14,7 @@ import java.util.Set;
 
 /** Removes the commits of topics that no member of a group subscribes to. On the coordinator's owner only. */
 public record OffsetDeletion(String groupId, Members members, GroupOffsets offsets, GroupTopics topics) {
-    public OffsetCommit.Result delete(List<TopicPartition> partitions) {
+    public OffsetCommit.Result delete(List<TopicPartition> partitions, boolean dryRun) {
         Set<String> subscribed = members.subscribedTopics();
         boolean mayReadAny = members.hasUnknownSubscription();
         List<OffsetCommit.Committed> results = new ArrayList<>();
@@ -33,7 +33,7 @@ public record OffsetDeletion(String groupId, Members members, GroupOffsets offse
                         ErrorCode.GROUP_SUBSCRIBED_TO_TOPIC,
                         "the broker cannot read the subscription of a member of group " + groupId
                                 + ", which may include " + partition.topic())));
-            } else if (offsets.of(partition).isPresent()) {
+            } else if (!dryRun && offsets.of(partition).isPresent()) {
                 deleted.add(partition);
             }
             results.add(new OffsetCommit.Committed(partition, refused));

@@ -13,6 +13,7 @@ import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.DeleteOffsets;
 import io.minikafka.common.api.OffsetCommit;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.Json;
@@ -116,7 +117,8 @@ record OffsetCommitApi(GroupCoordinator groups, TopicRegistry topics) {
                         .map(partition -> new TopicPartition(topic.name, partition.partitionIndex)))
                 .toList();
         Access access = call.client().access();
-        CompletableFuture<OffsetCommit.Result> outcome = groups.deleteOffsets(access, request.groupId, partitions);
+        CompletableFuture<OffsetCommit.Result> outcome =
+                groups.deleteOffsets(access, new DeleteOffsets.Request(request.groupId, false, partitions));
         call.replyWith(
                 dispatcher.audited(access, "deleteOffsets", shown(request.groupId, partitions), outcome), result -> {
                     OffsetDeleteResponse answer = new OffsetDeleteResponse();

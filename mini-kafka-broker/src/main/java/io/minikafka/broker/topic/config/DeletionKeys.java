@@ -14,8 +14,8 @@ public final class DeletionKeys {
             BrokerConfigs.OFFSETS_RETENTION,
             Integer.toString(Integer.MAX_VALUE),
             Parser.int32(1, Integer.MAX_VALUE),
-            "How long committed offsets are kept, in minutes. The period starts at the commit or when the group"
-                    + " becomes empty, whichever is later. With the default, offsets stay while their topic exists and memory is not short");
+            "How long committed offsets are kept, in minutes. The period starts at the commit, or later when the group"
+                    + " becomes empty. Subscribed topics keep theirs. With the default, offsets stay while their topic exists and memory is not short");
 
     public static final Duration LONGEST_HISTORY = Duration.ofDays(36_500);
 

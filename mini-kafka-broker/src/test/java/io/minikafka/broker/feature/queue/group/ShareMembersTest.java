@@ -20,6 +20,7 @@ import io.minikafka.broker.group.model.MemberHeartbeat;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.ConsumerGroupHeartbeat;
+import io.minikafka.common.api.DeleteOffsets;
 import io.minikafka.common.api.OffsetCommit;
 import io.minikafka.common.api.ShareGroupHeartbeat;
 import io.minikafka.common.error.BrokerException;
@@ -263,7 +264,9 @@ final class ShareMembersTest {
                 ErrorCode.GROUP_ID_NOT_FOUND,
                 () -> outcome(groups.transactions.commit(
                         Access.BROKER, commit, 7, (short) 0, groups.transactions.guard(7), Optional.empty())));
-        assertFails(ErrorCode.GROUP_ID_NOT_FOUND, () -> outcome(groups.deleteOffsets(Access.BROKER, GROUP, orders(0))));
+        assertFails(
+                ErrorCode.GROUP_ID_NOT_FOUND,
+                () -> outcome(groups.deleteOffsets(Access.BROKER, new DeleteOffsets.Request(GROUP, false, orders(0)))));
         assertThat(harness.committed(order(0))).isEqualTo(-1);
         GroupLag lag = new GroupLag(
                 groups, (partition, offset) -> OptionalLong.empty(), () -> 0, Runnable::run, LeaderLag.NONE);
