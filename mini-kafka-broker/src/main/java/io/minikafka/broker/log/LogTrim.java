@@ -7,6 +7,7 @@ import io.minikafka.broker.log.segment.LogView;
 import io.minikafka.broker.log.segment.RetentionConfig;
 import io.minikafka.broker.log.segment.Segment;
 import io.minikafka.broker.log.segment.SegmentAppender;
+import io.minikafka.broker.log.segment.SegmentBatches;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.error.BrokerException;
 import java.io.IOException;
@@ -121,14 +122,50 @@ final class LogTrim {
     /** Whether {@link #applyRetention} would delete records. On any thread. */
     boolean isDue(RetentionConfig config, long limit) {
         try {
-            return limit > log.logStartOffset() && expiredBefore(config, limit) > log.logStartOffset();
+            return limit > log.logStartOffset() && segmentsExpiredBefore(config, limit) > log.logStartOffset();
         } catch (IOException e) {
             return true; // a segment has just been deleted, or else the next retention reports the failure
         }
     }
 
-    long expiredBefore(RetentionConfig config, long limit) throws IOException {
+    private long segmentsExpiredBefore(RetentionConfig config, long limit) throws IOException {
         return retention.deletableUpTo(config, log.view(), log.activeTimestamp(), log.nowMs(), limit);
+    }
+
+    /** See {@link PartitionLog#expiredBefore}. */
+    long expiredBefore(RetentionConfig config) throws IOException {
+        return Math.max(segmentsExpiredBefore(config, Long.MAX_VALUE), surplusBefore(config));
+    }
+
+    /** The offset before which an oversized first segment exceeds the size limit; otherwise the log's start. */
+    private long surplusBefore(RetentionConfig config) throws IOException {
+        LogView view = log.view();
+        int bytes = view.bytesOf(0);
+        long surplus = -config.retentionBytes();
+        for (int i = 0; i < view.segmentCount(); i++) {
+            surplus += view.bytesOf(i);
+        }
+        if (config.retentionBytes() < 0 || surplus <= 0 || !log.config().isOversized(bytes)) {
+            return view.logStartOffset();
+        }
+        Segment first = view.segment(0);
+        int most = (int) Math.min(surplus, bytes);
+        SegmentBatches.ReadEnd end =
+                first.whileUsed(() -> first.batches().endOfRead(0, most, bytes, view.endOffsetOf(0)));
+        return Math.max(view.logStartOffset(), end.position() <= most ? end.offset() : 0);
+    }
+
+    /** Applies the size limit inside an oversized segment, and closes that, so that the cleaner can give back its space. */
+    void cutOversized(RetentionConfig config, long limit) {
+        try {
+            long start =
+                    Math.min(surplusBefore(config), Math.min(limit, log.damage().cleanupLimit()));
+            if (start > log.logStartOffset()) {
+                moveStart(start, active -> log.config().isOversized(active.sizeInBytes()));
+            }
+        } catch (IOException e) {
+            throw notDeleted(limit, e);
+        }
     }
 
     /** See {@link PartitionLog#deleteRecordsBefore}. */

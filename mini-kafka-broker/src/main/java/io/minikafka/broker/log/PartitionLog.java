@@ -351,12 +351,13 @@ public final class PartitionLog implements AutoCloseable {
 
     public void applyRetention(RetentionConfig limits, long highWatermark) {
         trim.applyRetention(limits, highWatermark, Long.MAX_VALUE);
+        trim.cutOversized(limits, highWatermark);
     }
 
     /** The offset before which these limits would delete the records, or the log's start. On the cleaner's thread. */
     public long expiredBefore(RetentionConfig limits) {
         try {
-            return trim.expiredBefore(limits, Long.MAX_VALUE);
+            return trim.expiredBefore(limits);
         } catch (IOException e) {
             throw LogErrors.storageError("finding the old segments of " + partition(), durability.reportFailure(e));
         }

@@ -32,7 +32,7 @@ final class CutOffQueueLeaderTest {
                 Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()))) {
             cluster.start(1, 2, 3);
             NewTopic jobs = new NewTopic("jobs", Map.of(0, List.of(1, 2, 3)));
-            admin.createTopics(List.of(jobs.configs(Map.of("retention.consumed.by", "mailers"))))
+            admin.createTopics(List.of(jobs.configs(Map.of("retention.consumed.by", "mailers", "flush.policy", "os"))))
                     .all()
                     .get();
             try (RawClient worker = new RawClient(cluster.broker(1).address())) {

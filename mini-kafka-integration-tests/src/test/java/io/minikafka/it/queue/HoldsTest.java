@@ -5,7 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.broker.Broker;
+import io.minikafka.broker.request.Exchange;
+import io.minikafka.broker.request.RequestHook;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.ListPositions;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
 import io.minikafka.it.TestBroker;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -177,6 +183,33 @@ final class HoldsTest {
         assertThat(startsAfterDeletion(queue)).containsOnly(0L);
         cluster.brokers.start(cluster.coordinator);
         eventually(() -> assertThat(starts(queue)).containsOnly(2L));
+    }
+
+    @Test
+    void retentionGoesOnBesideACoordinatorOfThePreviousRelease() throws IOException {
+        cluster = new QueueCluster(folder, Map.of("log.retention.check.interval.ms", "50"));
+        IntStream.rangeClosed(1, 3).forEach(id -> cluster.brokers.withHook(id, new WithoutListPositions()));
+        cluster.start();
+        brokers = List.of(cluster.brokers.broker(cluster.leader));
+        TestQueue events = topic("events", "'retention.ms':'60000'");
+        TestQueue dead = withDeadSecondJob("dead");
+
+        dead.call("alterConfigs", "{topics:[{name:'$',unset:['retention.ms']}]}");
+        produce(events, 12, 11);
+
+        eventually(() -> assertThat(starts(events)).containsOnly(2L));
+        eventually(() -> assertThat(heldBy(dead)).containsExactly("deadJob dead"));
+    }
+
+    private record WithoutListPositions() implements RequestHook {
+        @Override
+        public <R> void serve(String clientId, Object request, Exchange<R> exchange, Consumer<Exchange<R>> handler) {
+            if (request instanceof ListPositions.Request) {
+                exchange.fail(new BrokerException(ErrorCode.METHOD_NOT_FOUND, "there is no method listPositions"));
+            } else {
+                handler.accept(exchange);
+            }
+        }
     }
 
     private void startBrokers(int size) throws IOException {

@@ -222,7 +222,7 @@ public final class Compaction implements AutoCloseable {
     private void clean() throws IOException {
         if (group == null) {
             if (openNext(endOffset)) {
-                group = new SegmentGroup(log, filter, transactions, view.segment(next - 1));
+                group = new SegmentGroup(log, filter::filter, transactions, view.segment(next - 1));
             } else if (!ended) {
                 ended = true;
                 complete = true;

@@ -4,6 +4,7 @@ import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.log.LogManager;
 import io.minikafka.broker.log.PartitionLog;
 import io.minikafka.broker.log.segment.CompactionConfig;
+import io.minikafka.broker.log.segment.UncleanableException;
 import io.minikafka.broker.storage.DiskUse;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
@@ -15,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -100,6 +102,29 @@ final class DueLogs {
         statuses = List.copyOf(seen);
         due.sort(Comparator.comparingLong(Due::lastPass));
         return due;
+    }
+
+    /** Shrinks at most one {@link OversizedSegment}, because other work waits meanwhile. */
+    void shrinkOne(Predicate<PartitionLog> hasNoPass) {
+        for (PartitionLog log : logs.openLogs()) {
+            try {
+                if (OversizedSegment.isIn(log)
+                        && hasNoPass.test(log)
+                        && mayBeTried(log)
+                        && OversizedSegment.shrink(
+                                log,
+                                Math.min(lastStableOffset.applyAsLong(log.partition()), log.storedRecoveryPoint()))) {
+                    succeeded(log);
+                    return;
+                }
+            } catch (BrokerException e) {
+                LOG.debug("{} is not served at the moment", log.partition(), e);
+            } catch (UncleanableException e) {
+                giveUp(log, e);
+            } catch (IOException e) {
+                failed(log, log.durability().reportFailure(e));
+            }
+        }
     }
 
     private CompactionStatus status(PartitionLog log, DirtyRange range) {

@@ -177,12 +177,13 @@ public final class LogCleaner {
         hasPassEnded = false;
         boolean wasIdle = passes.isEmpty();
         try {
+            dueLogs.shrinkOne(this::hasNoPass);
             List<Due> due = dueLogs.find();
             if (isFree(Lane.MAIN)) {
                 nextForMainLane(due).ifPresent(log -> begin(log, Lane.MAIN, wasIdle));
             }
             for (Due log : due) {
-                if (log.isUrgent() && isWaiting(log) && isFree(Lane.ofUrgent(log.range()))) {
+                if (log.isUrgent() && hasNoPass(log.log()) && isFree(Lane.ofUrgent(log.range()))) {
                     begin(log, Lane.ofUrgent(log.range()), wasIdle);
                 }
             }
@@ -201,7 +202,7 @@ public final class LogCleaner {
     /** A log that needs several passes keeps its high ratio, so it lets another log go between two of them. */
     private Optional<Due> nextForMainLane(List<Due> due) {
         return due.stream()
-                .filter(this::isWaiting)
+                .filter(log -> hasNoPass(log.log()))
                 .max(Comparator.comparing((Due log) -> !log.log().partition().equals(lastInMainLane))
                         .thenComparingDouble(log -> log.range().ratio()));
     }
@@ -211,9 +212,8 @@ public final class LogCleaner {
     }
 
     /** A pass over a closed log counts too, because its files may have the names that a new pass would use. */
-    private boolean isWaiting(Due due) {
-        return passes.stream()
-                .noneMatch(pass -> pass.log().partition().equals(due.log().partition()));
+    private boolean hasNoPass(PartitionLog log) {
+        return passes.stream().noneMatch(pass -> pass.log().partition().equals(log.partition()));
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // no exception gets there

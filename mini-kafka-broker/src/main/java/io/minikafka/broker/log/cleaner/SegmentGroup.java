@@ -28,7 +28,7 @@ import java.util.Optional;
  */
 final class SegmentGroup {
     private final PartitionLog log;
-    private final CompactionFilter filter;
+    private final Filter filter;
     private final CleanedTransactions transactions;
     private final List<Segment> segments = new ArrayList<>();
     private CleanedSegment cleaned; // null before anything has to be written
@@ -36,7 +36,12 @@ final class SegmentGroup {
     private boolean changed;
     private boolean decided;
 
-    SegmentGroup(PartitionLog log, CompactionFilter filter, CleanedTransactions transactions, Segment first) {
+    /** See {@link CompactionFilter#filter}. */
+    interface Filter {
+        Optional<RecordBatch> filter(RecordBatch batch) throws IOException;
+    }
+
+    SegmentGroup(PartitionLog log, Filter filter, CleanedTransactions transactions, Segment first) {
         this.log = log;
         this.filter = filter;
         this.transactions = transactions;

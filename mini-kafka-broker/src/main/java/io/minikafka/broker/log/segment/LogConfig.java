@@ -31,6 +31,9 @@ public record LogConfig(
     /** One entry of the time index. */
     public static final int MIN_INDEX_BYTES = TimeIndex.ENTRY_BYTES;
 
+    /** A size limit makes segments no smaller than this, or a tiny one would make a file for each batch. */
+    public static final int MIN_LIMITED_SEGMENT_BYTES = 1 << 20;
+
     /** Kafka's defaults for segments: 1 GiB, seven days, 4 KiB, 10 MiB, the producer's time; nothing is ever deleted. */
     public static final LogConfig DEFAULT =
             new LogConfig(1 << 30, 7L * 24 * 60 * 60 * 1000, 4096, 10 << 20, TimestampType.CREATE_TIME);
@@ -99,6 +102,11 @@ public record LogConfig(
                 compaction,
                 newFlush,
                 diskUse);
+    }
+
+    /** Whether a segment is far too large for the size limit, because it was written before that was set. */
+    public boolean isOversized(int bytes) {
+        return retention.retentionBytes() >= 0 && bytes / 2 > Math.max(segmentBytes, MIN_LIMITED_SEGMENT_BYTES);
     }
 
     /** The maximum age of a segment; shorter than {@code segmentMs} if compaction has to begin earlier. */

@@ -70,9 +70,6 @@ public record TopicConfig(
     /** The interval of flush policy {@code interval} if {@code flush.ms} has no limit. */
     private static final long FLUSH_INTERVAL_MS = 1000;
 
-    /** A tiny size limit must not make a file for each batch. */
-    private static final int MIN_DERIVED_SEGMENT_BYTES = 1 << 20;
-
     /** The configs of a topic: those whose default is a setting of the broker, and then the rest. */
     public static final List<Key<?>> KEYS = keys(TopicSetting::topicKey, TopicOnlyConfigs.KEYS);
 
@@ -233,7 +230,9 @@ public record TopicConfig(
     private static int segmentBytes(Settings settings) {
         long limit = retention(settings).retentionBytes();
         int configured = settings.get(SEGMENT_BYTES.topicKey());
-        return limit < 0 ? configured : (int) Math.min(configured, Math.max(MIN_DERIVED_SEGMENT_BYTES, limit / 4));
+        return limit < 0
+                ? configured
+                : (int) Math.min(configured, Math.max(LogConfig.MIN_LIMITED_SEGMENT_BYTES, limit / 4));
     }
 
     private static QueueRetention queues(Settings settings, Map<String, String> configs, Map<String, String> defaults) {
