@@ -41,7 +41,7 @@ link() {
     [ "$(id -u)" -ne 0 ] || chown --reference="$data" "$links" # so that the user of the broker can read it
     before=$(segments)
     errors=$(find "$data" -mindepth 1 -maxdepth 1 ! -name clean-shutdown ! -name .lock ! -name .backup \
-        ! -name 'origin*' ! -name bucket-cache ! -name lost+found "$@" \
+        ! -name 'origin*' ! -name 'generation.*' ! -name bucket-cache ! -name lost+found "$@" \
         -exec cp -al -t "$links" {} + 2>&1) || return 1
     after=$(segments)
     [ -z "$(printf '%s\n' "$before" "$after" "$after" | sort | uniq -u)" ]
@@ -122,12 +122,7 @@ mkdir -p "$copy"
 # Checkpoints say up to where logs are on the disk, so they must not be newer than the logs.
 copy -name '*-checkpoint'
 # Nor may the journal. After a power failure, it has records that the logs lack.
-if [ -d "$data/journal" ]; then
-    copy -name journal
-else
-    mkdir -m 700 "$copy/journal" # the broker may begin one before meta.json is copied
-    [ "$(id -u)" -ne 0 ] || chown --reference="$data" "$copy/journal"
-fi
+copy -name journal
 
 has_transactions || copy_in_order
 if has_transactions; then # also if the first one has begun meanwhile
@@ -142,6 +137,11 @@ done
 
 # The list of topics comes last: it says which producer ids are taken, and must include all that are in the logs.
 cp -a "$data/topics.json" "$copy"
+
+# A start takes the directory for a copy, even if it is put onto the files of its original.
+: >"$copy/generation.copy.$(date +%s)-$$"
+chmod --reference="$copy/meta.json" "$copy"/generation.*
+[ "$(id -u)" -ne 0 ] || chown --reference="$data" "$copy"/generation.*
 
 # The copy gets its name only when it is complete and on the disk.
 sync -f "$copy"

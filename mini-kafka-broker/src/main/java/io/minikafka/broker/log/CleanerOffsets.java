@@ -1,6 +1,7 @@
 package io.minikafka.broker.log;
 
 import io.minikafka.broker.health.FailureLog;
+import io.minikafka.broker.log.segment.LogErrors;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.OffsetCheckpoint;
 import io.minikafka.common.TopicPartition;
@@ -46,7 +47,15 @@ public final class CleanerOffsets implements LogContext.ReplicaGaps {
         this.gaps = loadedGaps.isPresent() ? loadedGaps.get() : new TreeMap<>();
     }
 
+    /** A copied segment may be older than the offsets. Compaction would then remove tombstones, and not the values before them. */
     static CleanerOffsets load(DataFolder folder) {
+        try {
+            if (folder.isUncleanCopy()) {
+                folder.files().delete(folder.path().resolve(FILE));
+            }
+        } catch (IOException e) {
+            throw LogErrors.storageError("checking the copy in " + folder.path(), e);
+        }
         return new CleanerOffsets(folder);
     }
 

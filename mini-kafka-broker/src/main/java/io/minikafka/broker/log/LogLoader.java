@@ -228,10 +228,16 @@ final class LogLoader {
         }
     }
 
-    /** The {@link StartMark} stays if the log keeps it up to date. Otherwise it is deleted as a temporary file. */
+    /** The {@link StartMark} stays if it decides the start, or is right. Otherwise it is deleted as a temporary file. */
     private void findSegments(List<Segment> segments, LogCheckpoints checkpoints) throws IOException {
-        boolean keepsMark = checkpoints.replicated() || listing.has(LogStart.FILE);
         Set<Path> paths = listing.paths();
+        long firstOffset = paths.stream()
+                .flatMapToLong(path -> SegmentFiles.baseOffset(path, SegmentFiles.LOG).stream())
+                .findFirst()
+                .orElse(0);
+        boolean keepsMark = checkpoints.replicated()
+                || listing.has(LogStart.FILE)
+                || StartMark.find(paths).orElse(0) == firstOffset;
         List<Path> logs = new ArrayList<>();
         for (Path path : paths) {
             if (keepsMark && StartMark.offsetOf(path).isPresent()) {

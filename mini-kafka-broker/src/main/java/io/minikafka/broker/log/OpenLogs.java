@@ -1,6 +1,7 @@
 package io.minikafka.broker.log;
 
 import io.minikafka.broker.health.FailureLog;
+import io.minikafka.broker.log.segment.LogErrors;
 import io.minikafka.broker.log.sync.FlushProgress;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.RecoveryPoints;
@@ -43,6 +44,14 @@ final class OpenLogs {
         this.lostRecoveryPoints = folder.isInCluster() && folder.stoppedCleanly() && stored.isEmpty();
         this.syncedOffsets = new SyncedOffsets(folder);
         this.progress = syncedOffsets.load(stored);
+        if (folder.isUncleanCopy()) { // no index or snapshot need match its batches
+            progress.replaceAll((partition, known) -> new FlushProgress(0, known.syncedOffset()));
+            if (!storeRecoveryPoints()) {
+                throw LogErrors.storageError(
+                        "checking the copy in " + folder.path(),
+                        new IOException("the recovery points cannot be written"));
+            }
+        }
     }
 
     Optional<PartitionLog> find(TopicPartition partition) {
@@ -111,9 +120,9 @@ final class OpenLogs {
         return !stored.isEmpty();
     }
 
-    /** See {@link io.minikafka.broker.log.recovery.LastStop#POWER_CUT}. Without a checkpoint, any batch may have been synced. */
+    /** See {@link io.minikafka.broker.log.recovery.LastStop#POWER_CUT}. Without a checkpoint, or in a copy, any batch may have been synced. */
     boolean isAfterPowerCut() {
-        return folder.lostLastWrites() && foundRecoveryPoints;
+        return folder.lostLastWrites() && foundRecoveryPoints && !folder.isCopy();
     }
 
     /** Writes the recovery points and the synced offsets if they are outdated. Returns false, and logs why, if that fails. */

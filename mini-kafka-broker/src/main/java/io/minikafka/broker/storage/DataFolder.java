@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,30 +29,26 @@ public final class DataFolder implements AutoCloseable {
     /** The file with the last registration in a cluster. Without it, the controller takes the folder for an old copy. */
     public static final String BROKER_EPOCH = "broker-epoch";
 
-    private static final String CLEAN_MARK = "clean-shutdown";
+    /** A run of the broker takes far fewer files of the journal. */
+    private static final long JOURNAL_SERIES = 1L << 32;
 
     private final Path path;
     private final FileSystem files;
     private final FolderLock lock;
     private final Object metaLock = new Object(); // guards the changes of meta.json, and the lock on it
     private volatile FolderMeta meta; // written with metaLock
-    private final boolean stoppedCleanly;
+    private final FolderState found;
     private volatile boolean areLostWritesKnown;
     private volatile FolderOrigin origin; // written by the thread that starts the broker
 
     private DataFolder(
-            Path path,
-            FileSystem files,
-            FolderLock lock,
-            FolderMeta meta,
-            boolean stoppedCleanly,
-            FolderOrigin origin) {
+            Path path, FileSystem files, FolderLock lock, FolderMeta meta, FolderState found, FolderOrigin origin) {
         this.origin = origin;
         this.path = path;
         this.files = files;
         this.lock = lock;
         this.meta = meta;
-        this.stoppedCleanly = stoppedCleanly;
+        this.found = found;
     }
 
     /**
@@ -72,17 +69,26 @@ public final class DataFolder implements AutoCloseable {
             restrictToOwner(path, files, isNew);
             lock = FolderLock.acquire(path, brokerId, files);
             FolderMeta meta = lock.readMeta(brokerId);
-            boolean stoppedCleanly = files.exists(path.resolve(CLEAN_MARK));
-            boolean mayBeSnapshot = !stoppedCleanly && (!lock.isOfSameBoot() || isLongUnchanged);
-            FolderOrigin origin = FolderOrigin.open(
-                    path, files, isNew, mayBeSnapshot && FolderOrigin.suspectsSnapshot(path, content));
-            if (stoppedCleanly) {
-                files.delete(path.resolve(CLEAN_MARK));
+            FileSystem reserving = new ReservingFileSystem(files, path);
+            boolean isSnapshot = !files.exists(path.resolve(FolderState.CLEAN_MARK))
+                    && (!lock.isOfSameBoot() || isLongUnchanged)
+                    && FolderOrigin.suspectsSnapshot(path, content);
+            Optional<FolderOrigin> stored =
+                    isNew ? Optional.of(FolderOrigin.create(path, files)) : FolderOrigin.read(path, files);
+            FolderState found = FolderState.find(path, reserving, meta, isNew, stored.isPresent());
+            boolean isUnbroken = isNew || (stored.isPresent() && !isSnapshot && !found.isCopy());
+            if (found.stoppedCleanly()) {
                 lock.noteBoot();
+            } else if (!isUnbroken && lock.isOfSameBoot()) {
+                lock.forgetBoot(); // before the new origin, so that a repeated start knows it too
             }
+            if (found.isCopy() && !found.stoppedCleanly()) {
+                files.delete(path.resolve(BROKER_EPOCH)); // it may lack even records that were synced
+            }
+            FolderOrigin origin = isUnbroken ? stored.orElseThrow() : FolderOrigin.afterBreak(path, files);
+            files.delete(path.resolve(FolderState.CLEAN_MARK));
             files.syncFolder(path); // also for folders of partitions that were created right before a crash
-            DataFolder folder =
-                    new DataFolder(path, new ReservingFileSystem(files, path), lock, meta, stoppedCleanly, origin);
+            DataFolder folder = new DataFolder(path, reserving, lock, meta, found, origin);
             folder.areLostWritesKnown = isNew; // the next start has nothing to tell of a new directory
             return folder;
         } catch (IOException | RuntimeException e) {
@@ -241,20 +247,25 @@ public final class DataFolder implements AutoCloseable {
         return meta.hasJournal();
     }
 
-    /**
-     * Stores that durably. While it is true, the previous release refuses the folder, because it would misread the journal.
-     *
-     * @throws BrokerException KAFKA_STORAGE_ERROR
-     */
-    public void setHasJournal(boolean has) {
-        synchronized (metaLock) {
-            if (meta.hasJournal() != has) {
-                change(before -> before.withJournal(has));
-            }
-        }
+    /** Whether the file of the journal with this id is part of the present state. Before format 8, only a crash says so. */
+    public boolean hasJournalFile(long id) {
+        return meta.journalIds()
+                .map(firsts -> firsts.isEmpty()
+                        || firsts.stream().anyMatch(first -> id >= first && id - first < JOURNAL_SERIES))
+                .orElse(mayHaveLeftovers() && !stoppedCleanly());
     }
 
-    /** The format version of the folder, apart from its journal; see {@link FolderFeature}. */
+    /**
+     * Durably stores which files belong to the journal.
+     *
+     * @param firstIds each stands for a series of files with consecutive ids; empty if there is no journal any more
+     * @throws BrokerException KAFKA_STORAGE_ERROR
+     */
+    public void setJournal(List<Long> firstIds) {
+        change(before -> before.withJournal(firstIds.isEmpty() ? Optional.empty() : Optional.of(firstIds)));
+    }
+
+    /** The format version of the folder; see {@link FolderFeature}. */
     public int format() {
         return meta.formatVersion();
     }
@@ -308,12 +319,38 @@ public final class DataFolder implements AutoCloseable {
 
     /** Whether the last broker on this folder stopped cleanly. */
     public boolean stoppedCleanly() {
-        return stoppedCleanly;
+        return found.stoppedCleanly();
     }
 
-    /** Whether files may lack what was written last, because the machine has stopped while a broker ran. */
+    /** Whether the files were copied here since a broker last {@linkplain #leftoversAreGone checked} them. */
+    public boolean isCopy() {
+        return found.isCopy();
+    }
+
+    /** Whether each file may be from another moment, as in the copy of a running broker. */
+    public boolean isUncleanCopy() {
+        return isCopy() && !stoppedCleanly();
+    }
+
+    /** Whether the logs may have files of another state. */
+    public boolean mayHaveLeftovers() {
+        return found.mayHaveLeftovers();
+    }
+
+    /** The next start need not take the folder for a copy. */
+    public void leftoversAreGone() throws IOException {
+        found.generation().set(true);
+        files.syncFolder(path);
+    }
+
+    /** Call it before the folder of a log is removed. Another log may then get the same file names. */
+    void beginGeneration() {
+        found.generation().renew();
+    }
+
+    /** Whether files may lack what was written last, because the machine has stopped, or the folder was copied, while a broker ran. */
     public boolean lostLastWrites() {
-        return !stoppedCleanly && !lock.isOfSameBoot();
+        return !stoppedCleanly() && !lock.isOfSameBoot();
     }
 
     /**
@@ -333,7 +370,7 @@ public final class DataFolder implements AutoCloseable {
      */
     public void markClean() throws IOException {
         if (areLostWritesKnown || !lostLastWrites()) {
-            files.replace(path.resolve(CLEAN_MARK), new byte[0]);
+            found.markClean(path, files);
         }
     }
 

@@ -40,7 +40,7 @@ final class FolderLock implements AutoCloseable {
     private FileChannel metaFile;
     private final FolderMeta created; // null if the folder had one
     private final String owner;
-    private final boolean sameBoot;
+    private volatile boolean sameBoot;
 
     private FolderLock(
             Path folder,
@@ -189,8 +189,9 @@ final class FolderLock implements AutoCloseable {
         noteOwner(folder.resolve(FILE), lockFile, owner, bootId());
     }
 
-    /** Makes {@link #isOfSameBoot} false for the next start. */
+    /** Makes {@link #isOfSameBoot} false, also for the next start. */
     void forgetBoot() throws IOException {
+        sameBoot = false;
         lockFile.truncate(0);
         lockFile.force(true);
     }

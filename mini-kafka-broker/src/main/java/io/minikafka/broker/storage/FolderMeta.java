@@ -11,7 +11,11 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 
 /**
@@ -20,7 +24,7 @@ import java.util.UUID;
  * @param formatVersion at least that of each {@link FolderFeature} which the folder has had
  * @param folderId that was created with the folder. A single broker has it as its cluster id, too
  * @param clusterName empty without one
- * @param hasJournal while it is true, the file states at least {@link #JOURNAL_FORMAT}
+ * @param journalIds empty without a journal. Each is the first of a series of files. The previous release names none
  */
 record FolderMeta(
         int formatVersion,
@@ -29,14 +33,11 @@ record FolderMeta(
         boolean isInCluster,
         String clusterId,
         String clusterName,
-        boolean hasJournal) {
+        Optional<List<Long>> journalIds) {
     static final String FILE = "meta.json";
 
     private static final String CHECKSUM = "idChecksum";
-    private static final String WITHOUT_JOURNAL = "formatWithoutJournal";
-
-    /** Earlier formats have a journal of another layout. */
-    private static final int JOURNAL_FORMAT = 8;
+    private static final String JOURNAL_IDS = "journalIds";
 
     /** Release 2026-12-25 marked the folder of a cluster only with this format. */
     private static final int CLUSTER_FORMAT = 2;
@@ -44,27 +45,31 @@ record FolderMeta(
     /** For a new folder, with a cluster id of its own. */
     static FolderMeta create(int brokerId) {
         String id = newId();
-        return new FolderMeta(PreviousRelease.FOLDER_FORMAT, brokerId, id, false, id, "", false);
+        return new FolderMeta(PreviousRelease.FOLDER_FORMAT, brokerId, id, false, id, "", Optional.empty());
     }
 
     FolderMeta in(String newClusterId, String newClusterName) {
-        return new FolderMeta(formatVersion, brokerId, folderId, true, newClusterId, newClusterName, hasJournal)
+        return new FolderMeta(formatVersion, brokerId, folderId, true, newClusterId, newClusterName, journalIds)
                 .withFormat(PreviousRelease.FOLDER_FORMAT);
     }
 
     /** For a single broker. It gets a new cluster id, since the other brokers may still have the old one. */
     FolderMeta alone() {
-        return create(brokerId).withFormat(formatVersion).withJournal(hasJournal);
+        return create(brokerId).withFormat(formatVersion).withJournal(journalIds);
     }
 
     /** Never lowers the format. */
     FolderMeta withFormat(int least) {
         return new FolderMeta(
-                Math.max(formatVersion, least), brokerId, folderId, isInCluster, clusterId, clusterName, hasJournal);
+                Math.max(formatVersion, least), brokerId, folderId, isInCluster, clusterId, clusterName, journalIds);
     }
 
-    FolderMeta withJournal(boolean has) {
-        return new FolderMeta(formatVersion, brokerId, folderId, isInCluster, clusterId, clusterName, has);
+    FolderMeta withJournal(Optional<List<Long>> ids) {
+        return new FolderMeta(formatVersion, brokerId, folderId, isInCluster, clusterId, clusterName, ids);
+    }
+
+    boolean hasJournal() {
+        return journalIds.isPresent();
     }
 
     /** @throws BrokerException KAFKA_STORAGE_ERROR if the folder belongs to another broker id or a newer version */
@@ -83,7 +88,7 @@ record FolderMeta(
 
     private static FolderMeta parse(Path file, byte[] json) throws IOException {
         int version = -1;
-        int withoutJournal = -1;
+        List<Long> journalIds = new ArrayList<>();
         boolean hasJournal = false;
         int brokerId = -1;
         String folderId = "";
@@ -98,7 +103,11 @@ record FolderMeta(
                 parser.nextToken();
                 switch (name) {
                     case "formatVersion" -> version = parser.getIntValue();
-                    case WITHOUT_JOURNAL -> withoutJournal = parser.getIntValue();
+                    case JOURNAL_IDS -> {
+                        while (parser.nextToken() == JsonToken.VALUE_STRING) {
+                            journalIds.add(HexFormat.fromHexDigitsToLong(parser.getText()));
+                        }
+                    }
                     case "journal" -> hasJournal = parser.getBooleanValue();
                     case "brokerId" -> brokerId = parser.getIntValue();
                     case "folderId" -> folderId = parser.getText();
@@ -109,7 +118,7 @@ record FolderMeta(
                     default -> parser.skipChildren();
                 }
             }
-        } catch (IOException e) {
+        } catch (IOException | IllegalArgumentException e) {
             throw new IOException(file + " is no JSON as expected: " + e.getMessage(), e);
         }
         if (version < 1 || clusterId.isEmpty()) {
@@ -121,13 +130,13 @@ record FolderMeta(
                     + " If you have changed an id on purpose, remove " + CHECKSUM);
         }
         return new FolderMeta(
-                version == JOURNAL_FORMAT && withoutJournal > 0 ? withoutJournal : version,
+                version,
                 brokerId,
                 folderId.isEmpty() ? clusterId : folderId,
                 inCluster || version == CLUSTER_FORMAT,
                 clusterId,
                 clusterName,
-                hasJournal);
+                hasJournal ? Optional.of(List.copyOf(journalIds)) : Optional.empty());
     }
 
     /** A broker with a wrong cluster id would tell the healthy brokers that they are in the wrong cluster. */
@@ -140,11 +149,14 @@ record FolderMeta(
         try (JsonGenerator json = new JsonFactory().createGenerator(bytes)) {
             json.useDefaultPrettyPrinter();
             json.writeStartObject();
-            json.writeNumberField(
-                    "formatVersion", hasJournal ? Math.max(formatVersion, JOURNAL_FORMAT) : formatVersion);
-            if (hasJournal) {
+            json.writeNumberField("formatVersion", formatVersion);
+            if (hasJournal()) {
                 json.writeBooleanField("journal", true);
-                json.writeNumberField(WITHOUT_JOURNAL, formatVersion);
+                json.writeArrayFieldStart(JOURNAL_IDS);
+                for (long id : journalIds.orElseThrow()) {
+                    json.writeString(HexFormat.of().toHexDigits(id));
+                }
+                json.writeEndArray();
             }
             json.writeNumberField("brokerId", brokerId);
             json.writeStringField("clusterId", clusterId);

@@ -8,6 +8,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,27 +46,28 @@ public record FolderOrigin(long sinceMs, boolean mayLackWrites) {
                 || (content.contains(folder.resolve(SCHEMAS_LOG)) && FolderLock.knowsBoots());
     }
 
-    /** Reads the origin, and stores a new one if the directory is new, is a copy, or may have lost its last writes. */
-    static FolderOrigin open(Path folder, FileSystem files, boolean isNew, boolean lostLastWrites) throws IOException {
-        if (isNew) {
-            return new FolderOrigin(System.currentTimeMillis(), false).store(folder, files);
-        }
-        if (!lostLastWrites && files.exists(folder.resolve(FILE)) && files.exists(folder.resolve(MARK))) {
+    /** The stored origin; empty if the directory is a copy. */
+    static Optional<FolderOrigin> read(Path folder, FileSystem files) throws IOException {
+        if (files.exists(folder.resolve(FILE)) && files.exists(folder.resolve(MARK))) {
             String[] words = new String(files.read(folder.resolve(FILE)), StandardCharsets.UTF_8)
                     .strip()
                     .split(" ", -1);
             if (words.length == 3
                     && words[0].equals(changed(folder.resolve(MARK)).toString())
                     && words[1].matches("[0-9]{1,18}")) {
-                return new FolderOrigin(Long.parseLong(words[1]), !words[2].equals("whole"));
+                return Optional.of(new FolderOrigin(Long.parseLong(words[1]), !words[2].equals("whole")));
             }
-        } else if (!lostLastWrites && !files.exists(folder.resolve(FILE)) && !files.exists(folder.resolve(MARK))) {
+        } else if (!files.exists(folder.resolve(FILE)) && !files.exists(folder.resolve(MARK))) {
             Path meta = folder.resolve(FolderMeta.FILE);
             if (changed(meta).toMillis() - files.lastModifiedMs(meta) <= MAX_RENAME_MS) {
-                return new FolderOrigin(0, false).store(folder, files);
+                return Optional.of(new FolderOrigin(0, false).store(folder, files));
             }
         }
-        return afterBreak(folder, files);
+        return Optional.empty();
+    }
+
+    static FolderOrigin create(Path folder, FileSystem files) {
+        return new FolderOrigin(System.currentTimeMillis(), false).store(folder, files);
     }
 
     /** Stores that the directory may lack writes from before now. */

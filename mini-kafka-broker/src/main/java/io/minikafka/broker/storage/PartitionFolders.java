@@ -57,6 +57,7 @@ public final class PartitionFolders {
     }
 
     private static Path mark(DataFolder folder, TopicPartition partition, String mark) throws IOException {
+        folder.beginGeneration();
         Path from = of(folder, partition);
         Path to;
         int attempt = 0;

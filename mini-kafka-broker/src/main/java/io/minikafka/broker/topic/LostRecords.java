@@ -3,6 +3,7 @@ package io.minikafka.broker.topic;
 import io.minikafka.broker.log.LogManager;
 import io.minikafka.broker.log.PartitionLog;
 import io.minikafka.broker.metadata.MetadataCommand.BeginLeaderEpochs;
+import io.minikafka.broker.metadata.MetadataCommand.ReserveProducerIds;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.storage.DataFolder;
@@ -18,6 +19,8 @@ import java.util.concurrent.CompletionException;
  * does after an election. So a consumer or a queue can tell that they are not the ones that it has read.
  */
 public final class LostRecords {
+    private static final int SKIPPED_PRODUCER_IDS = 1_000_000;
+
     private LostRecords() {}
 
     /**
@@ -38,6 +41,11 @@ public final class LostRecords {
             }
         }
         try {
+            if (folder
+                    .isUncleanCopy()) { // its logs may have later ids than topics.json, and would take new batches for
+                                        // retries
+                metadata.submit(new ReserveProducerIds(SKIPPED_PRODUCER_IDS)).join();
+            }
             if (!epochs.isEmpty()) {
                 metadata.submit(new BeginLeaderEpochs(broker, epochs)).join();
             }

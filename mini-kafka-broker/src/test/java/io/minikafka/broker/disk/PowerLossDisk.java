@@ -1,6 +1,7 @@
 package io.minikafka.broker.disk;
 
 import io.minikafka.broker.storage.FileSystem;
+import io.minikafka.broker.storage.Inodes;
 import io.minikafka.broker.storage.OpenFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -131,6 +132,7 @@ public final class PowerLossDisk implements FileSystem {
             Path path = target.resolve(entry.getKey());
             if (entry.getValue() instanceof UnsyncedFile file) {
                 Files.write(path, file.survivors(ofContents, random));
+                Inodes.keep(path);
             } else {
                 leave((UnsyncedFolder) entry.getValue(), path, ofNames, ofContents);
             }
@@ -190,11 +192,14 @@ public final class PowerLossDisk implements FileSystem {
     @Override
     public synchronized void rename(Path from, Path to) throws IOException {
         change();
-        if (!from.getParent().equals(to.getParent())) {
-            throw new UnsupportedOperationException("rename of " + from + " to " + to + ", another folder");
-        }
         real.rename(from, to);
-        folder(from.getParent()).rename(name(from), name(to));
+        UnsyncedFolder source = folder(from.getParent());
+        if (from.getParent().equals(to.getParent())) {
+            source.rename(name(from), name(to));
+        } else { // each folder keeps or loses its part of the change
+            folder(to.getParent()).add(name(to), source.get(name(from)));
+            source.remove(name(from));
+        }
     }
 
     @Override

@@ -493,6 +493,34 @@ final class JournalTest {
     }
 
     @Test
+    void aGarbledLastBlockIsNotTakenForTheEnd() throws IOException {
+        logs.filled().loseUnsyncedWrites();
+        Path file = logs.journalFiles().get(0);
+        byte[] bytes = Files.readAllBytes(file);
+        int block = (int) framesEnd(file) / 512 * 512;
+        Arrays.fill(bytes, block, block + 512, (byte) 0x5a);
+        Files.write(file, bytes);
+
+        logs.open();
+
+        assertDamageIsReported(file);
+    }
+
+    @Test
+    void anEntryBeyondTheEndOfItsSegmentLeavesNoHole() throws IOException {
+        logs.filled().manager.checkpoint();
+        logs.write();
+        logs.loseUnsyncedWrites();
+        Path segment = logs.data().resolve(A.toString()).resolve(SEGMENT);
+        logs.power.replace(segment, new byte[0]);
+
+        logs.open();
+
+        assertThat(segment).isEmptyFile();
+        assertThat(logs.manager.losses().of(A)).extracting(Loss::kind).containsExactly(Loss.Kind.END);
+    }
+
+    @Test
     void aDeletedJournalIsReportedOnce() throws IOException {
         logs.filled().loseUnsyncedWrites();
         logs.disk.deleteFolder(logs.data().resolve(JournalFile.FOLDER));

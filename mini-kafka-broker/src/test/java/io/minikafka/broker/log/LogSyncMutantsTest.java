@@ -64,7 +64,7 @@ final class LogSyncMutantsTest {
     /** Patterns of the sites whose omission loses no record, returns none, and reports no loss. */
     private static final List<String> HARMLESS = List.of(
             "CopyGoal.store:.*", // a follower without the file keeps its unfinished copy as one more stray
-            "DataFolder.markClean:.*", // speed: without the mark, the next start checks the logs
+            "FolderState.markClean:.*", // speed: without the mark, the next start checks the logs
             "EpochsFile.write:.*tmp", // derived: it has a checksum, and is read from the batches again
             "FileSupply.clear:.*journal", // speed: otherwise the fsync of the first frame writes the zeros
             "FileSupply.end:journal/", // only an unused file can return, and it has no frames

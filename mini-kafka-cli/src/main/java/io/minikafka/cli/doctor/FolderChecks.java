@@ -107,7 +107,7 @@ final class FolderChecks {
         }
         try (Stream<Path> paths = Files.list(folder)) {
             String names = paths.map(path -> path.getFileName().toString())
-                    .filter(name -> name.endsWith("-stray"))
+                    .filter(name -> name.endsWith("-stray") || name.equals("leftovers"))
                     .sorted()
                     .collect(Collectors.joining(", "));
             return names.isEmpty()

@@ -74,9 +74,6 @@ final class BackupTest {
 
                 assertThat(run(data, copy)).isEmpty();
 
-                assertThat(copy.resolve("journal"))
-                        .as("a start takes its absence for a loss")
-                        .isDirectory();
                 assertRestores(copy, before);
                 assertThat(data.resolve(".backup")).doesNotExist();
             }

@@ -8,6 +8,8 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
@@ -34,6 +36,7 @@ public final class FileSupply {
     private final ReentrantLock lock = new ReentrantLock();
     private long nextId = RandomIds.next().getLeastSignificantBits() >>> 1;
     private volatile Blank spare; // null if there is none
+    private boolean isNamed; // whether meta.json has the ids of this run
     private boolean isClosed;
 
     /** @param filledBytes the size of a new file */
@@ -82,7 +85,12 @@ public final class FileSupply {
             files.createFolders(folder);
             files.syncFolder(data.path());
         }
-        data.setHasJournal(true);
+        if (!isNamed) {
+            List<Long> ids = new ArrayList<>(List.of(nextId));
+            JournalFile.in(files, folder).forEach(kept -> ids.add(kept.id())); // for the next replay
+            data.setJournal(ids);
+            isNamed = true;
+        }
         JournalFile file = new JournalFile(folder, nextId++);
         files.open(file.path(), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)
                 .close();
@@ -156,15 +164,12 @@ public final class FileSupply {
         });
     }
 
-    /**
-     * Makes the deletions of files durable. If none is left, the data folder has no journal any more. The empty folder stays, because the
-     * previous release takes a {@link JournalMark} without it for a loss.
-     */
+    /** Makes the deletions of files durable. If none is left, the data folder has no journal any more. */
     public static void end(DataFolder data) throws IOException {
         Path folder = data.path().resolve(JournalFile.FOLDER);
         data.files().syncFolder(folder);
         if (JournalFile.in(data.files(), folder).isEmpty()) {
-            data.setHasJournal(false);
+            data.setJournal(List.of());
         }
     }
 

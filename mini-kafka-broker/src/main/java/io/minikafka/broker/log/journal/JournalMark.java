@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -36,12 +37,17 @@ public record JournalMark(Path folder, long id) {
 
     /** The mark in a file; empty if the folder still has its {@link #initial} one. */
     public static Optional<JournalMark> stored(FolderListing listing) throws IOException {
+        return allStored(listing).stream().findFirst();
+    }
+
+    /** There are several only after a copy onto another state of the folder. */
+    public static List<JournalMark> allStored(FolderListing listing) throws IOException {
         return listing.paths().stream()
                 .map(file -> file.getFileName().toString())
                 .filter(name -> name.startsWith(PREFIX) && NAME.matcher(name).matches())
                 .map(name -> new JournalMark(
                         listing.folder(), HexFormat.fromHexDigitsToLong(name.substring(PREFIX.length()))))
-                .findFirst();
+                .toList();
     }
 
     /** The id is the FNV-1a hash of the topic's id and the folder's name. */
@@ -70,7 +76,7 @@ public record JournalMark(Path folder, long id) {
         return next;
     }
 
-    private Path path() {
+    public Path path() {
         return folder.resolve(PREFIX + HexFormat.of().toHexDigits(id));
     }
 }

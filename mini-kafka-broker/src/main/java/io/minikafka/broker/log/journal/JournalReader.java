@@ -13,7 +13,7 @@ import java.util.Arrays;
 /**
  * Reads all intact frames of a file. An invalid frame is damage if anything was written after it, because it was on the disk by then.
  * Otherwise it is an interrupted write, which was never acknowledged, or what the file had before: zeros, or frames with another id.
- * A frame that the disk cannot read is always damage.
+ * A frame that the disk cannot read is always damage, and so are bytes where an interrupted write would have left zeros.
  */
 public final class JournalReader {
     /** Receives what a file contains, in order. Positions are those in the file. */
@@ -27,6 +27,8 @@ public final class JournalReader {
 
     /** The operating system reads whole pages, so a bad sector fails all of its page. */
     private static final int PAGE_BYTES = 4096;
+
+    private static final int SECTOR_BYTES = 512;
 
     private final long fileId;
     private final FileChannel channel;
@@ -86,9 +88,31 @@ public final class JournalReader {
             visitor.damaged(position, "the end of the file is damaged or missing");
         } else if (position < unreadableUpTo) {
             visitor.damaged(position, "the end of the file cannot be read");
+        } else if (isGarbled(position)) {
+            visitor.damaged(position, "the last block that was written is garbled");
         } else if (hasHeader(position)) {
             visitor.interrupted(position);
         }
+    }
+
+    /**
+     * Whether the sector in which the invalid frame ends has bytes that no write has put there. That shows only in a file that was filled with
+     * zeros, and if the header lies in one sector, which is written whole or not at all.
+     */
+    private boolean isGarbled(int position) throws IOException {
+        int body = position + Frame.HEADER_BYTES;
+        if (position == 0 || body > size || position / SECTOR_BYTES != body / SECTOR_BYTES) {
+            return false;
+        }
+        long end = hasHeader(position) ? body + Integer.toUnsignedLong(buffer.getInt(Frame.LENGTH_AT)) : body;
+        return end < size - SECTOR_BYTES
+                && isZero(size - SECTOR_BYTES, SECTOR_BYTES)
+                && !isZero((int) end, Math.floorMod(-end, SECTOR_BYTES));
+    }
+
+    private boolean isZero(int position, int bytes) throws IOException {
+        load(position, bytes);
+        return Arrays.equals(buffer.array(), 0, bytes, new byte[bytes], 0, bytes);
     }
 
     private void visitEntries(int position, Visitor visitor) throws IOException {

@@ -4,16 +4,20 @@ import io.minikafka.broker.log.journal.JournalFile;
 import io.minikafka.broker.log.segment.LogErrors;
 import io.minikafka.broker.log.sync.FlushProgress;
 import io.minikafka.broker.storage.DataFolder;
+import io.minikafka.broker.storage.Leftovers;
+import io.minikafka.broker.storage.RecoveryPoints;
 import io.minikafka.common.TopicPartition;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * Runs the {@link JournalReplay} at a start, and decides which logs may be opened afterwards. A log into which it could not write may
+ * Runs the {@link JournalReplay} at a start, sets leftovers aside, and decides which logs may be opened afterwards. A log into which it could not write may
  * lack acknowledged records, which the next start can still replay.
  *
  * <p>Threads: any.
@@ -34,17 +38,42 @@ public final class JournalRecovery {
     /** Before any log is opened. */
     public void run(Supplier<Set<TopicPartition>> partitions) {
         try {
-            if (data.hasJournal()
-                    || !JournalFile.in(data.files(), data.path().resolve(JournalFile.FOLDER))
-                            .isEmpty()) {
+            List<JournalFile> found = JournalFile.in(data.files(), data.path().resolve(JournalFile.FOLDER));
+            List<Path> leftovers = found.stream()
+                    .filter(file -> !data.hasJournalFile(file.id()))
+                    .map(JournalFile::path)
+                    .toList();
+            Leftovers.setAside(data.files(), data.path(), leftovers, "meta.json does not name them as the journal");
+            if (data.hasJournal() || found.size() > leftovers.size()) {
                 JournalReplay.Result result = new JournalReplay(data, partitions.get(), clock.millis()).run();
                 failures.putAll(result.failures());
                 synced.addAll(result.synced());
                 syncedOffsets.putAll(result.syncedOffsets());
                 keepsFiles = !failures.isEmpty();
             }
+            if (data.mayHaveLeftovers()) {
+                setAsideSegments(partitions.get());
+            }
         } catch (IOException e) {
             throw LogErrors.storageError("replaying the journal in " + data.path(), e);
+        }
+    }
+
+    private void setAsideSegments(Set<TopicPartition> partitions) throws IOException {
+        Map<TopicPartition, Long> ends = data.isCopy() && data.stoppedCleanly() ? RecoveryPoints.load(data) : Map.of();
+        for (TopicPartition partition : partitions) {
+            try {
+                if (!failures.containsKey(partition)) {
+                    new LeftoverSegments(data, partition, ends.getOrDefault(partition, Long.MAX_VALUE)).setAside();
+                }
+            } catch (IOException e) {
+                if (data.isCopy()) {
+                    failures.put(partition, e);
+                } // otherwise the log is as an earlier release has served it, and reports its damage itself
+            }
+        }
+        if (failures.isEmpty()) {
+            data.leftoversAreGone();
         }
     }
 

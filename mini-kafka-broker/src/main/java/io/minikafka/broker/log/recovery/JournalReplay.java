@@ -64,12 +64,13 @@ final class JournalReplay {
     private final long nowMs;
     private final Map<String, TopicPartition> partitions = new TreeMap<>(); // by the name of the folder
     private final Map<TopicPartition, String> notedTopicIds;
-    private final Map<TopicPartition, Optional<JournalMark>> marks = new HashMap<>();
+    private final Map<TopicPartition, List<JournalMark>> marks = new HashMap<>();
     private final Map<TopicPartition, ReplayedLog> logs = new TreeMap<>();
     private final Map<JournalFile, FileChannel> channels = new HashMap<>();
     private final Map<TopicPartition, IOException> failures = new ConcurrentHashMap<>();
     private final Set<TopicPartition> synced = ConcurrentHashMap.newKeySet();
     private long entries;
+    private boolean isAnyDamaged;
 
     /** @param onDisk all partitions that have a folder */
     JournalReplay(DataFolder data, Set<TopicPartition> onDisk, long nowMs) {
@@ -82,16 +83,20 @@ final class JournalReplay {
     }
 
     Result run() throws IOException {
+        if (data.isCopy()) { // not every copy has the empty folders
+            files.createFolders(folder);
+            files.syncFolder(data.path());
+        }
         boolean isMissing = !files.exists(folder);
         if (isMissing) {
             LOG.error("{} is missing, so each partition may have lost its newest records", folder);
         }
         List<FileReplay> replays = copyEntries();
-        boolean isWhole = !isMissing && replays.stream().noneMatch(replay -> replay.isDamaged);
+        boolean isWhole = !isMissing && !isAnyDamaged;
         forEach(logs.keySet(), partition -> {
             files.syncFolder(
                     folderOf(partition)); // for new segments, and so that no deleted one returns without its end
-            if (isWhole && logs.get(partition).endsWithEntry()) {
+            if (isWhole && !data.isCopy() && logs.get(partition).endsWithEntry()) {
                 synced.add(partition);
             }
         });
@@ -143,7 +148,7 @@ final class JournalReplay {
     }
 
     private void writePending() {
-        forEach(logs.keySet(), partition -> logs.get(partition).write(channels));
+        forEach(logs.keySet(), partition -> logs.get(partition).write(channels, isAnyDamaged));
     }
 
     private void addLoss(TopicPartition partition) throws IOException {
@@ -160,7 +165,8 @@ final class JournalReplay {
         if (mark.isEmpty() && listing.has(PartitionMetadata.FILE)) {
             addLoss(partition); // nothing tells whether the entries are those of an earlier topic with this name
         }
-        marks.put(partition, mark);
+        List<JournalMark> stored = JournalMark.allStored(listing);
+        marks.put(partition, stored.isEmpty() ? mark.stream().toList() : stored);
     }
 
     private Path folderOf(TopicPartition partition) {
@@ -200,10 +206,8 @@ final class JournalReplay {
             }
             named.add(partition);
             if ((marks.containsKey(partition) || attempt(partition, JournalReplay.this::findMark))
-                    && marks.get(partition)
-                            .filter(mark -> mark.id() == entry.markId())
-                            .isPresent()) {
-                logs.computeIfAbsent(partition, absent -> new ReplayedLog(files, folderOf(partition)))
+                    && marks.get(partition).stream().anyMatch(mark -> mark.id() == entry.markId())) {
+                logs.computeIfAbsent(partition, absent -> new ReplayedLog(files, folderOf(partition), data.isCopy()))
                         .add(file, entry, batchesAt);
                 if (++entries % MAX_PENDING == 0) {
                     writePending();
@@ -214,6 +218,7 @@ final class JournalReplay {
         @Override
         public void damaged(int position, String what) {
             isDamaged = true;
+            isAnyDamaged = true;
             LOG.error(
                     "{} is damaged at position {}: {}. Each partition may have lost records, and doctor names those without"
                             + " another replica. Check the disk, and then delete {}",

@@ -12,6 +12,7 @@ import io.minikafka.common.TopicPartition;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
@@ -189,6 +190,10 @@ public final class MissingOffsets {
     /** The offset and the position after the last whole batch. */
     private record End(long offset, int position) {}
 
+    long endOffset(Segment sealed) throws IOException {
+        return end(sealed).offset();
+    }
+
     /** For a segment that takes no more appends. */
     private End end(Segment segment) throws IOException {
         try (FileChannel batches = segment.openPrivately()) {
@@ -208,7 +213,7 @@ public final class MissingOffsets {
         return new End(offset, walker.nextPosition());
     }
 
-    /** 0 if the index is empty or leads nowhere. */
+    /** 0 if the index is missing, is empty or leads nowhere. */
     private int lastIndexedPosition(Segment segment) throws IOException {
         try (FileChannel entries = files.open(segment.offsetIndexPath(), StandardOpenOption.READ)) {
             long bytes = entries.size();
@@ -219,6 +224,8 @@ public final class MissingOffsets {
             FileSystem.readFully(entries, last, bytes - Integer.BYTES);
             int position = last.getInt(0);
             return position > 0 && position < segment.sealedBytes() ? position : 0;
+        } catch (NoSuchFileException e) {
+            return 0;
         }
     }
 }

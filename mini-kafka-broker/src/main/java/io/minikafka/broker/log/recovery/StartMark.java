@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The empty file {@code start-OFFSET.tmp} of a replica, or of a log with a {@code LogStart}. It distinguishes lost first segments from
- * those that retention has deleted. Renaming it takes no disk space. Releases that would not keep it up to date delete it because of its suffix.
+ * The empty file {@code start-OFFSET.tmp} of a replica, or of a log whose start has moved. It distinguishes lost first segments from
+ * those that retention has deleted, and those from leftovers. Renaming it takes no disk space. Releases that would not keep it up to date delete it because of its suffix.
  *
  * <p>Threads: the one that changes the files of the log.
  */

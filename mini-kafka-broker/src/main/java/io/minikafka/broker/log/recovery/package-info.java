@@ -15,6 +15,7 @@
  *
  * <pre>
  * JournalRecovery, JournalReplay  copy the journal into the segments, once for all logs
+ * LeftoverSegments                sets aside what a copy has kept of another state of the log
  * EmptyLogGuard                   refuses a log that has lost all files, while a backup can restore it
  * MissingOffsets, StartMark       tell lost first segments from those that retention has deleted
  * LogRecovery, SegmentRecovery    check the batches after the recovery point, and find the end

@@ -1,0 +1,103 @@
+package io.minikafka.broker.storage;
+
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * How a start has found a data folder: where its last broker left it or as a copy, and after a clean stop or not.
+ *
+ * @param isCopy whether another program has put files there since a broker last checked them
+ * @param mayHaveLeftovers the same without an inventory, or only releases that do not look for leftovers have used the folder
+ */
+record FolderState(boolean stoppedCleanly, boolean isCopy, boolean mayHaveLeftovers, Generation generation) {
+    static final String CLEAN_MARK = "clean-shutdown";
+
+    private static final Logger LOG = LoggerFactory.getLogger(FolderState.class);
+
+    /**
+     * Reduces the copy of a stopped broker to the files of its {@link Inventory}.
+     *
+     * @param isInPlace what {@link FolderOrigin} says, for a folder without a {@link Generation}
+     * @throws BrokerException KAFKA_STORAGE_ERROR if the folder mixes two generations, and nothing tells their files apart
+     */
+    static FolderState find(Path path, FileSystem files, FolderMeta meta, boolean isNew, boolean isInPlace)
+            throws IOException {
+        List<Path> marks = Generation.marksIn(files.list(path));
+        boolean isCopy = !isNew && !(marks.isEmpty() ? isInPlace : Generation.areInPlace(marks));
+        boolean isClean = files.exists(path.resolve(CLEAN_MARK));
+        boolean isListed = false;
+        if (isCopy && isClean) {
+            byte[] rows = files.read(path.resolve(CLEAN_MARK)); // empty from an earlier release, or a full disk
+            isListed = rows.length > 0 && restoreInventory(path, files, rows);
+            isClean = rows.length > 0 ? isListed : !meta.hasJournal();
+            marks = Generation.marksIn(files.list(path));
+        }
+        if (isCopy && !isListed && marks.size() > 1) {
+            throw mixed(path, marks);
+        }
+        Generation generation = new Generation(path, files, marks);
+        if (isCopy || isNew) {
+            generation.set(isNew || isListed);
+        } else {
+            generation.renew();
+        }
+        if (isCopy && !isClean) {
+            LOG.warn(
+                    "{} is a copy of a broker that had not stopped cleanly, so all its logs are checked. If that broker was"
+                            + " running, each partition may lack the records and commits from the start of the copy on",
+                    path);
+        }
+        return new FolderState(isClean, isCopy, isCopy ? !isListed : marks.isEmpty() && !isNew, generation);
+    }
+
+    /** Returns false if the mark of the clean stop does not describe these files, so that it may be a leftover itself. */
+    private static boolean restoreInventory(Path path, FileSystem files, byte[] content) throws IOException {
+        List<String> stored;
+        try {
+            stored = CheckpointText.lines(content);
+        } catch (IOException e) {
+            LOG.warn("{} is damaged: {}", path.resolve(CLEAN_MARK), e.getMessage());
+            return false;
+        }
+        Inventory present = Inventory.of(path, files);
+        Optional<String> missing = present.firstMissing(stored);
+        if (missing.isPresent()) {
+            LOG.warn("{} lists \"{}\", but that file is missing or different", path.resolve(CLEAN_MARK), missing.get());
+            return false;
+        }
+        Leftovers.setAside(files, path, present.beyond(stored), "The broker did not have them when it stopped");
+        return true;
+    }
+
+    private static BrokerException mixed(Path path, List<Path> marks) {
+        return new BrokerException(
+                ErrorCode.KAFKA_STORAGE_ERROR,
+                "data folder " + path
+                        + " mixes two states: it is a copy onto files from before or after a start, a stop or"
+                        + " the deletion of a topic, and no complete copy of a stopped broker. Copy the source into an empty"
+                        + " directory, or stop its broker cleanly and copy it again. If the source is lost, delete all but one"
+                        + " of " + marks.stream().map(Path::getFileName).toList()
+                        + "; deleted records may then return");
+    }
+
+    /** Writes the mark of a clean stop. It stays empty if the files cannot be listed, or the disk has no room for the list. */
+    void markClean(Path path, FileSystem files) throws IOException {
+        generation.renew();
+        try {
+            byte[] rows = CheckpointText.of(Inventory.of(path, files).rows());
+            files.freeRoom(() -> files.replace(path.resolve(CLEAN_MARK), rows));
+        } catch (IOException e) {
+            LOG.info(
+                    "{} does not list the files, so copy them only into an empty directory: {}",
+                    CLEAN_MARK,
+                    e.toString());
+            files.replace(path.resolve(CLEAN_MARK), new byte[0]);
+        }
+    }
+}
