@@ -260,12 +260,12 @@ record QueueChecks(
         }
         long unreadable = total(queue, QueueCount.UNREADABLE_DELAYS);
         if (unreadable > 0) {
-            findings.add(
-                    Finding.warn(
-                            CHECK,
-                            queue.groupId + " could not read the delay of " + Amount.count(unreadable, "record")
-                                    + ", and did not wait",
-                            "x-delay takes milliseconds as text; x-deliver-at takes milliseconds since the epoch, or ISO 8601"));
+            findings.add(Finding.warn(
+                    CHECK,
+                    queue.groupId + " could not read the delay of " + Amount.count(unreadable, "record")
+                            + ", and treated each as dead",
+                    "correct the producer; mini-kafka queues dead-letters " + queue.groupId
+                            + " shows the values and what is allowed"));
         }
         return findings;
     }

@@ -5,40 +5,46 @@ import io.minikafka.admin.GroupType;
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
-import io.minikafka.common.QueueHeaders;
+import io.minikafka.common.DueTime;
 import io.minikafka.common.api.DescribeQueues;
-import io.minikafka.common.config.DurationText;
 import io.minikafka.common.record.Header;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 
-/** The values of {@code --header} that postpone a job. A queue runs the job at once if it cannot read them. */
+/** The headers that postpone a job. A queue makes a dead letter of the job if it cannot read them. */
 final class JobTimes {
     private JobTimes() {}
 
-    /** Converts a delay such as 1h to milliseconds. */
+    /** Converts a delay such as 1h to milliseconds, which brokers of the previous release need. */
     static Header header(String name, String text) {
-        String value = DurationText.parse(text.strip())
-                .filter(delay -> name.equals(QueueHeaders.DELAY))
-                .map(delay -> Long.toString(delay.toMillis()))
-                .orElse(text);
-        return new Header(name, value.getBytes(StandardCharsets.UTF_8));
+        Header header = new Header(name, text.getBytes(StandardCharsets.UTF_8));
+        if (!DueTime.isDelay(header) || text.isBlank() || problem(header).isPresent()) {
+            return header;
+        }
+        long nowMs = System.currentTimeMillis();
+        long delayMs = Math.max(0, DueTime.of(header, nowMs) - nowMs);
+        return new Header(name, Long.toString(delayMs).getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Fails if a queue would run the jobs too early. An empty value asks for no delay, and other programs may read other forms. */
+    /** Why a queue cannot read this header. */
+    static Optional<String> problem(Header header) {
+        try {
+            if (DueTime.isSetBy(header)) {
+                DueTime.of(header, System.currentTimeMillis());
+            }
+            return Optional.empty();
+        } catch (IllegalArgumentException e) {
+            return Optional.of(e.getMessage());
+        }
+    }
+
+    /** Fails only if the topic has a queue, because other programs may read other forms. */
     static void requireReadable(CommonOptions common, String topic, List<Header> headers) {
         for (Header header : headers) {
-            String text = new String(header.value(), StandardCharsets.UTF_8);
-            if (QueueHeaders.isTime(header)
-                    && !text.isBlank()
-                    && QueueHeaders.millis(header).isEmpty()
-                    && hasQueue(common, topic)) {
-                throw CliException.usage(
-                        "--header: " + header.key() + " is '" + text
-                                + "', which a queue cannot read; nothing was written",
-                        header.key().equals(QueueHeaders.DELAY)
-                                ? "allowed: milliseconds, or a duration such as " + DurationText.EXAMPLES
-                                : "allowed: milliseconds since 1970, or a time with its zone, such as 2030-01-31T12:00:00Z");
+            Optional<String> problem = problem(header);
+            if (problem.isPresent() && hasQueue(common, topic)) {
+                throw CliException.usage("--header: " + problem.get(), "nothing was written");
             }
         }
     }

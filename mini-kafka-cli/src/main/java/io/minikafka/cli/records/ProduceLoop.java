@@ -6,7 +6,6 @@ import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Interrupts;
 import io.minikafka.cli.terminal.Progress;
 import io.minikafka.cli.terminal.Streams;
-import io.minikafka.common.QueueHeaders;
 import io.minikafka.common.record.Header;
 import io.minikafka.common.text.TextException;
 import io.minikafka.producer.ProducerRecord;
@@ -149,14 +148,9 @@ final class ProduceLoop {
 
     private void checkTimes(ProducerRecord<byte[], byte[]> record, RecordSource source) {
         for (Header header : record.headers()) {
-            if (QueueHeaders.isTime(header) && QueueHeaders.millis(header).isEmpty()) {
-                warnings.tell(
-                        source.place(),
-                        "has a value of " + header.key() + " that a queue cannot read, so it is due at once; allowed: "
-                                + (header.key().equals(QueueHeaders.DELAY)
-                                        ? "milliseconds, such as 5000"
-                                        : "milliseconds since the epoch, or a time such as 2030-01-31T12:00:00Z"));
-            }
+            JobTimes.problem(header)
+                    .ifPresent(problem ->
+                            warnings.tell(source.place().toString(), "would be a dead letter in a queue: ", problem));
         }
     }
 

@@ -116,7 +116,7 @@ final class QueueChecksTest {
                 .containsExactly(
                         "mailers has lost 2 unfinished records to retention or topics trim",
                         "mailers has dropped 2 dead records",
-                        "mailers could not read the delay of 2 records, and did not wait");
+                        "mailers could not read the delay of 2 records, and treated each as dead");
     }
 
     @Test

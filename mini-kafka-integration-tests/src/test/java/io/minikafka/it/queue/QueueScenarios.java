@@ -18,6 +18,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What queues promise while their brokers run, on one broker and in a cluster alike. */
 @Timeout(90)
@@ -359,17 +361,42 @@ abstract class QueueScenarios {
     }
 
     @Test
-    void laterRecordsPassDelayedOnesAndAnUnreadableDelayMeansNow() throws IOException {
+    void laterRecordsPassDelayedOnesAndAnUnreadableDelayIsNeverDelivered() throws IOException {
         create("'share.delay.enable':'true'");
         queue.produceRecords("{value:'hour',headers:[{key:'x-delay',value:'3600000'}]},"
                 + "{value:'far',headers:[{key:'x-deliver-at',value:'2999-01-01T00:00:00Z'}]},"
                 + "{value:'bad',headers:[{key:'x-delay',value:'soon'}]},{value:'now'}");
 
-        assertThat(queue.receiveNow(9)).hasToString("[bad#1, now#1]");
+        assertThat(queue.receiveNow(9)).hasToString("[now#1]");
         queue.produceRecords("{value:'soon',headers:[{key:'x-delay',value:'50'}]}");
 
         assertThat(queue.receive(9)).hasToString("[soon#1]");
         queue.awaitDescribed("waitingDelay:2", "unreadableDelays:1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"none", "key"})
+    void aDelayIsWaitedForOrMakesADeadLetterThatARedriveDoesNotRunEarly(String ordering) throws IOException {
+        create("'share.delay.enable':'true','share.ordering':'" + ordering + "'");
+        createDeadLetterTopic(TAKES_DEAD_LETTERS);
+        queue.configure(DEAD_LETTERS);
+        queue.produceRecords("{value:'a',headers:[{key:'x-delay',value:'1h'}]},"
+                + "{value:'b',headers:[{key:'x-delay',value:'0'},{key:'X-Delay',value:'PT1H'}]},"
+                + "{value:'c',headers:[{key:'x-delay',value:'3600000.0'}]},"
+                + "{key:'k',value:'d',headers:[{key:'x-deliver-at',value:'2130-01-31T12:00:00'}]},"
+                + "{key:'k',value:'e',headers:[{key:'x-deliver-at',value:'1896091200'}]},{key:'k',value:'now'}");
+
+        List<Job> due = queue.receive(9);
+        assertThat(due).hasToString("[now#1]");
+        queue.acknowledge("accept", due);
+        queue.awaitDescribed("waitingDelay:3", "deadLettered:2", "dead:0");
+        assertThat(deadLetters().toString())
+                .contains("x-deliver-at is '2130-01-31T12:00:00'", "x-deliver-at is '1896091200'", "not seconds");
+
+        queue.call("settleDeadLetters", "{groupId:'$',action:'retry'}");
+
+        queue.awaitDescribed("waitingDelay:3", "deadLettered:4");
+        assertThat(queue.receiveNow(9)).isEmpty();
     }
 
     @Test

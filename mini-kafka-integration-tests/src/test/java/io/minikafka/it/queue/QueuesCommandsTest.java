@@ -140,14 +140,14 @@ final class QueuesCommandsTest extends CliTestBase {
         ok(run("configs", "set", "--group", "typist", "share.auto.offset.reset=earliest"));
 
         assertThat(run(
-                                "{\"value\":\"a\",\"headers\":[{\"key\":\"x-delay\",\"value\":\"5s\"}]}\n".repeat(2),
+                                "{\"value\":\"a\",\"headers\":[{\"key\":\"x-delay\",\"value\":\"soon\"}]}\n".repeat(2),
                                 Terminals.NONE,
                                 "produce",
                                 "texts",
                                 "--json")
                         .err())
                 .hasLineCount(1)
-                .contains("x-delay that a queue cannot read");
+                .contains("would be a dead letter in a queue: x-delay is 'soon'");
         assertThat(run("queues", "work", "typist", "texts", "--exec", "true").err())
                 .contains("did you mean typists?", "queues delete");
     }

@@ -2,6 +2,7 @@ package io.minikafka.broker.feature.queue;
 
 import io.minikafka.broker.coordinator.DeadlineTimer;
 import io.minikafka.broker.feature.queue.core.QueuePartition;
+import io.minikafka.broker.feature.queue.core.QueueSettings;
 import io.minikafka.broker.feature.queue.core.QueueTime;
 import java.util.concurrent.TimeUnit;
 
@@ -28,7 +29,7 @@ final class QueueTimers {
             locks.setNoLaterThan(thread.nanosAt(state.nextLockEndMs()), wake);
         }
         if (state.nextDueMs() < dueMs) {
-            dueMs = state.nextDueMs();
+            dueMs = Math.min(state.nextDueMs(), now.wallMs() + QueueSettings.MAX_WAIT_MS); // or the nanos overflow
             waits.setNoLaterThan(
                     thread.brokerTimers.nanos() + TimeUnit.MILLISECONDS.toNanos(dueMs - now.wallMs()), () -> {
                         dueMs = Long.MAX_VALUE;

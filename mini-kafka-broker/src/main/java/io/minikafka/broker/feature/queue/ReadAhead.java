@@ -9,13 +9,16 @@ import io.minikafka.broker.overload.ClientKey;
 import io.minikafka.broker.overload.FairSemaphore;
 import io.minikafka.broker.topic.NotLocalException;
 import io.minikafka.broker.topic.config.ShareSettings;
+import io.minikafka.common.DueTime;
 import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.record.Header;
 import io.minikafka.common.record.RecordBatch;
 import io.minikafka.common.record.RecordBatches;
 import io.minikafka.common.record.RecordCursor;
 import io.minikafka.common.record.TimestampType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -146,7 +149,7 @@ final class ReadAhead {
                 group.all.warn("Group " + group.id + " cannot read keys and delays in " + queue.id.partition, e);
             }
             for (next = Math.max(next, batch.baseOffset()); next <= batch.lastOffset() && !isFull(); next++) {
-                records.add(new ReadRecord(next, ReadRecord.NO_KEY, DelayHeaders.NOW));
+                records.add(new ReadRecord(next, ReadRecord.NO_KEY, DueTime.NOW));
             }
             return next > batch.lastOffset();
         }
@@ -157,8 +160,10 @@ final class ReadAhead {
                     if (record.offset() >= next) {
                         long key = settings.orderedByKey() ? group.all.keys.of(record.key()) : ReadRecord.NO_KEY;
                         boolean mayWait = settings.delayEnabled() && record.headerCount() > 0;
-                        records.add(new ReadRecord(
-                                record.offset(), key, mayWait ? dueMs(batch, record) : DelayHeaders.NOW));
+                        records.add(
+                                mayWait
+                                        ? withDueTime(batch, record, key)
+                                        : new ReadRecord(record.offset(), key, DueTime.NOW));
                         next = record.offset() + 1;
                     }
                 }
@@ -166,17 +171,29 @@ final class ReadAhead {
             return !isFull();
         }
 
-        private long dueMs(RecordBatch batch, RecordCursor record) {
+        /** Of several headers, the last one counts. */
+        private ReadRecord withDueTime(RecordBatch batch, RecordCursor record, long key) {
+            try {
+                long dueMs = record.headers().reversed().stream()
+                        .filter(DueTime::isSetBy)
+                        .findFirst()
+                        .map(header -> dueMs(header, batch, record.timestamp()))
+                        .orElse(DueTime.NOW);
+                return new ReadRecord(record.offset(), key, dueMs);
+            } catch (IllegalArgumentException e) {
+                unreadable += record.offset() >= countsFrom ? 1 : 0;
+                return new ReadRecord(record.offset(), key, DueTime.NOW, Optional.of(e.getMessage()));
+            }
+        }
+
+        /** Returns a time of the broker's clock, which a test may have moved ahead of the producer's. */
+        private long dueMs(Header header, RecordBatch batch, long timestampMs) {
             BrokerClock clock = group.context.clock();
-            long timestampMs = record.timestamp() == RecordBatch.NO_TIMESTAMP
+            long aheadMs = clock.toBrokerTime(timestampMs) - timestampMs;
+            long fromMs = timestampMs == RecordBatch.NO_TIMESTAMP
                     ? clock.millis()
-                    : batch.timestampType() == TimestampType.CREATE_TIME
-                            ? clock.toBrokerTime(record.timestamp())
-                            : record.timestamp();
-            long aheadMs = clock.toBrokerTime(record.timestamp()) - record.timestamp();
-            long dueMs = DelayHeaders.dueMs(record.headers(), timestampMs, aheadMs);
-            unreadable += dueMs == DelayHeaders.UNREADABLE && record.offset() >= countsFrom ? 1 : 0;
-            return Math.max(DelayHeaders.NOW, dueMs);
+                    : timestampMs + (batch.timestampType() == TimestampType.CREATE_TIME ? aheadMs : 0);
+            return DueTime.of(header, fromMs) + (DueTime.isDelay(header) ? 0 : aheadMs);
         }
     }
 }

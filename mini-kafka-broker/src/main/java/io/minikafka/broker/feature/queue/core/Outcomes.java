@@ -72,6 +72,14 @@ final class Outcomes {
         failWithoutVerdict(run, "the worker of the last allowed delivery left", settings, now);
     }
 
+    /** For a new record, before it is admitted. Its copy needs no settlement, because each leader finds the same reason. */
+    void dieUndelivered(LiveRun run, String reason) {
+        died++;
+        runs.markDead(run, reason);
+        runs.pages.change(run.first, Page.RUN_BYTES + Page.bytesOf(reason));
+        settlement.change();
+    }
+
     void drop(LiveRun run) {
         dropped += run.records;
         finish(run);

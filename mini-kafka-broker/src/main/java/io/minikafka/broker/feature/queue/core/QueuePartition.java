@@ -456,8 +456,9 @@ public final class QueuePartition {
             return;
         }
         boolean waits = settings.delays() && read.dueMs() > now.wallMs();
-        long dueMs = waits ? Math.min(read.dueMs(), now.wallMs() + QueueSettings.MAX_WAIT_MS) : 0;
-        runs.admit(runs.add(offset, offset, 0, dueMs), key, now.wallMs());
+        LiveRun run = runs.add(offset, offset, 0, waits ? read.dueMs() : 0);
+        read.deadReason().ifPresent(reason -> outcomes.dieUndelivered(run, reason));
+        runs.admit(run, key, now.wallMs());
         runs.pages.change(offset, waits ? Page.RUN_BYTES : 0);
         if (waits) {
             settlement.change();

@@ -20,7 +20,7 @@ public record QueueSettings(
         boolean renewals,
         int maxLocks,
         int maxWaiting) {
-    /** Any longer wait is cut to these 366 days. */
+    /** Any longer backoff is cut to these 366 days. */
     public static final long MAX_WAIT_MS = 366L * 24 * 60 * 60 * 1000;
 
     /** Whether records must be read before they can be acquired. */

@@ -1,5 +1,6 @@
 package io.minikafka.broker.feature.queue.rules;
 
+import io.minikafka.common.DueTime;
 import io.minikafka.common.QueueHeaders;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.record.Header;
@@ -42,10 +43,12 @@ final class Letter {
         return "";
     }
 
-    /** The headers of the original record, without a delay. */
+    /** The headers of the original record, without a delay that is over. A job that was never delivered has not waited. */
     List<Header> copiedHeaders() {
+        boolean hasWaited = !header(QueueHeaders.DEAD_DELIVERY_COUNT).equals("0");
         return headers.stream()
-                .filter(header -> !header.key().startsWith(QueueHeaders.DEAD_PREFIX) && !QueueHeaders.isTime(header))
+                .filter(header -> !header.key().startsWith(QueueHeaders.DEAD_PREFIX))
+                .filter(header -> !(hasWaited && DueTime.isSetBy(header)))
                 .collect(Collectors.toList());
     }
 

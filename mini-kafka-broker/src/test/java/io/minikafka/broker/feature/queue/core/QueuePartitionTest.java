@@ -174,9 +174,9 @@ final class QueuePartitionTest {
     }
 
     @Test
-    void everyWaitIsCutTo366Days() {
+    void aBackoffIsCutTo366DaysButADelayIsNot() {
         queue = new TestQueue(READ_AHEAD, 2);
-        queue.readAhead(offset -> new ReadRecord(offset, 0, offset * Long.MAX_VALUE));
+        queue.readAhead(offset -> new ReadRecord(offset, 0, offset * (queue.wallMs + 2 * QueueSettings.MAX_WAIT_MS)));
         queue.acquire(1);
         queue.partition.acknowledge(
                 List.of(new Acknowledgement(0, 0, RELEASE, HOLDER, Long.MAX_VALUE, "")), queue.now());
@@ -185,7 +185,8 @@ final class QueuePartitionTest {
 
         queue.wallMs += QueueSettings.MAX_WAIT_MS;
 
-        assertThat(queue.acquire(9).records()).isEqualTo(2);
+        assertThat(queue.acquire(9).records()).isEqualTo(1);
+        assertThat(queue.partition.nextDueMs()).isEqualTo(queue.wallMs + QueueSettings.MAX_WAIT_MS);
     }
 
     @Test
