@@ -36,6 +36,9 @@ public final class CommandJson {
                     in.int32("partitions", 1, Integer.MAX_VALUE),
                     ReplicaAssignment.read(in));
         }
+        if (in.has("deadLetterSource")) {
+            return new DeadLetterSources.Add(in.string("alterConfigs"), in.string("deadLetterSource"));
+        }
         if (in.has("alterConfigs")) {
             return new AlterConfigs(
                     in.string("alterConfigs"),
@@ -95,6 +98,11 @@ public final class CommandJson {
                 out.writeStringField("alterConfigs", alter.name());
                 writeEdits(out, alter.set(), alter.unset());
                 writeExpected(out, alter.expected());
+            }
+            case DeadLetterSources.Add add -> { // for a controller of the previous release, this changes nothing
+                out.writeStringField("alterConfigs", add.name());
+                writeEdits(out, Map.of(), Set.of());
+                out.writeStringField("deadLetterSource", add.source());
             }
             case AlterBrokerConfigs alter -> {
                 out.writeNumberField("alterBrokerConfigs", alter.broker());

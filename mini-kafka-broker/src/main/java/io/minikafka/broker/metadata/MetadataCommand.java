@@ -27,6 +27,7 @@ public sealed interface MetadataCommand
                 MetadataCommand.UseFormat,
                 MetadataCommand.UseStreamsGroups,
                 FinishRestore,
+                DeadLetterSources.Add,
                 MirrorCommand {
     /**
      * Returns the image with this change.

@@ -21,6 +21,7 @@ import java.util.TreeMap;
  * @param mirror present while a mirror copies the topic from another cluster
  * @param initialPartitions the number of partitions before the topic first grew, here or at the source of its mirror; 0 if it is not recorded
  * @param restore present if the topic was created from a restore point
+ * @param deadLetterSources see {@link DeadLetterSources}
  */
 public record TopicImage(
         String name,
@@ -31,7 +32,8 @@ public record TopicImage(
         long createdMs,
         Optional<TopicMirror> mirror,
         int initialPartitions,
-        Optional<TopicRestore> restore) {
+        Optional<TopicRestore> restore,
+        List<String> deadLetterSources) {
     public static final long UNKNOWN = -1;
     public static final String TAKES_DEAD_LETTERS = "errors.deadletterqueue.group.enable";
     public static final String CONSUMED_BY = "retention.consumed.by";
@@ -43,6 +45,7 @@ public record TopicImage(
 
     public TopicImage {
         replicas = List.copyOf(replicas);
+        deadLetterSources = List.copyOf(deadLetterSources);
         configs = Collections.unmodifiableMap(new TreeMap<>(configs));
     }
 
@@ -54,7 +57,17 @@ public record TopicImage(
             int replicationFactor,
             Map<String, String> configs,
             long createdMs) {
-        this(name, topicId, replicas, replicationFactor, configs, createdMs, Optional.empty(), 0, Optional.empty());
+        this(
+                name,
+                topicId,
+                replicas,
+                replicationFactor,
+                configs,
+                createdMs,
+                Optional.empty(),
+                0,
+                Optional.empty(),
+                List.of());
     }
 
     /** A topic of a broker without a cluster. */
@@ -97,27 +110,73 @@ public record TopicImage(
     }
 
     public TopicImage withInitialPartitions(int count) {
-        return new TopicImage(name, topicId, replicas, replicationFactor, configs, createdMs, mirror, count, restore);
+        return new TopicImage(
+                name,
+                topicId,
+                replicas,
+                replicationFactor,
+                configs,
+                createdMs,
+                mirror,
+                count,
+                restore,
+                deadLetterSources);
     }
 
     TopicImage withConfigs(Map<String, String> newConfigs) {
         return new TopicImage(
-                name, topicId, replicas, replicationFactor, newConfigs, createdMs, mirror, initialPartitions, restore);
+                name,
+                topicId,
+                replicas,
+                replicationFactor,
+                newConfigs,
+                createdMs,
+                mirror,
+                initialPartitions,
+                restore,
+                deadLetterSources);
     }
 
     public TopicImage withReplicationFactor(int newFactor) {
         return new TopicImage(
-                name, topicId, replicas, newFactor, configs, createdMs, mirror, initialPartitions, restore);
+                name,
+                topicId,
+                replicas,
+                newFactor,
+                configs,
+                createdMs,
+                mirror,
+                initialPartitions,
+                restore,
+                deadLetterSources);
     }
 
     public TopicImage withReplicas(List<PartitionImage> newReplicas) {
         return new TopicImage(
-                name, topicId, newReplicas, replicationFactor, configs, createdMs, mirror, initialPartitions, restore);
+                name,
+                topicId,
+                newReplicas,
+                replicationFactor,
+                configs,
+                createdMs,
+                mirror,
+                initialPartitions,
+                restore,
+                deadLetterSources);
     }
 
     public TopicImage withMirror(Optional<TopicMirror> newMirror) {
         return new TopicImage(
-                name, topicId, replicas, replicationFactor, configs, createdMs, newMirror, initialPartitions, restore);
+                name,
+                topicId,
+                replicas,
+                replicationFactor,
+                configs,
+                createdMs,
+                newMirror,
+                initialPartitions,
+                restore,
+                deadLetterSources);
     }
 
     public TopicImage withRestore(TopicRestore from) {
@@ -130,7 +189,22 @@ public record TopicImage(
                 createdMs,
                 mirror,
                 initialPartitions,
-                Optional.of(from));
+                Optional.of(from),
+                deadLetterSources);
+    }
+
+    public TopicImage withDeadLetterSources(List<String> sources) {
+        return new TopicImage(
+                name,
+                topicId,
+                replicas,
+                replicationFactor,
+                configs,
+                createdMs,
+                mirror,
+                initialPartitions,
+                restore,
+                sources);
     }
 
     public boolean isBeingRestored() {

@@ -32,7 +32,8 @@ final class TopicJson {
                 in.int64("createdMs", 0, Long.MAX_VALUE, TopicImage.UNKNOWN),
                 in.has("mirror") ? Optional.of(MirrorJson.readOfTopic(in.object("mirror"))) : Optional.empty(),
                 readInitialPartitions(in),
-                in.has("restore") ? Optional.of(TopicRestore.read(in.object("restore"))) : Optional.empty());
+                in.has("restore") ? Optional.of(TopicRestore.read(in.object("restore"))) : Optional.empty(),
+                in.has("deadLetterSources") ? in.strings("deadLetterSources") : List.of());
     }
 
     static int readInitialPartitions(JsonObject in) {
@@ -76,6 +77,9 @@ final class TopicJson {
             out.writeNumberField("createdMs", topic.createdMs());
         }
         writeConfigs(out, "configs", topic.configs());
+        if (!topic.deadLetterSources().isEmpty()) {
+            MirrorJson.writeStrings(out, "deadLetterSources", topic.deadLetterSources());
+        }
         if (topic.restore().isPresent()) {
             topic.restore().get().write(out);
         }

@@ -90,11 +90,6 @@ public final class Access {
         return hasGroups ? host + "," + identity.toText() : host + " " + principal;
     }
 
-    /** Whether a {@link #user} has groups. */
-    public static boolean hasGroups(String user) {
-        return !user.contains(" ");
-    }
-
     /** The access of a {@link #user}, or empty if the text names none. */
     public static Optional<Access> of(String user, Authorizer authorizer) {
         String[] parts = user.split(" ", 2);
@@ -165,11 +160,23 @@ public final class Access {
         if ((now.allowed.getOrDefault(name, 0) & asked) != 0) {
             return true;
         }
-        boolean isAllowed = authorizer.allows(principal, host, operation, ResourceType.TOPIC, name);
+        boolean isAllowed = authorizer.allows(principal, host, operation, ResourceType.TOPIC, name)
+                && hiddenSource(operation, ResourceType.TOPIC, name).isEmpty();
         if (isAllowed && name.length() <= MAX_TOPIC_CHARS) {
             now.allowed.merge(name, asked, (one, other) -> one | other);
         }
         return isAllowed;
+    }
+
+    /** If the ACLs let the client read a dead-letter topic, a source of that topic which they do not let it read. */
+    Optional<String> hiddenSource(AclOperation operation, ResourceType type, String name) {
+        Predicate<String> isAllowed = topic -> authorizer.allows(principal, host, operation, type, topic);
+        return operation == AclOperation.READ && type == ResourceType.TOPIC
+                ? authorizer.deadLetterSources(name).stream()
+                        .filter(isAllowed.negate())
+                        .findFirst()
+                        .filter(source -> isAllowed.test(name))
+                : Optional.empty();
     }
 
     /**
@@ -258,12 +265,15 @@ public final class Access {
         Optional<String> group = authorizer.denyingGroup(principal, host, operation, type, name);
         String who = group.map(denying -> "a deny ACL of " + denying + " forbids " + principal + " to ")
                 .orElse(principal + " has no permission to ");
+        Optional<String> hidden = hiddenSource(operation, type, name);
+        String why = hidden.map(source -> " without READ on " + source + ", whose dead letters it has")
+                .orElse("");
         BrokerException refusal = BrokerException.ofElement(
-                        code(type), who + action(operation, text(type) + " " + shown))
+                        code(type), who + action(operation, text(type) + " " + shown) + why)
                 .with(ErrorDetail.PRINCIPAL, principal)
                 .with(ErrorDetail.OPERATION, operation.name())
                 .with(ErrorDetail.RESOURCE_TYPE, type.name())
-                .with(ErrorDetail.RESOURCE, shown);
+                .with(ErrorDetail.RESOURCE, hidden.orElse(shown));
         group.ifPresent(denying -> refusal.with(ErrorDetail.DENYING_GROUP, denying));
         return refusal;
     }

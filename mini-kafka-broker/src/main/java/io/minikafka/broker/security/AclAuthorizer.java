@@ -19,12 +19,17 @@ import java.util.stream.Stream;
  * <p>Threads: the one that applies metadata calls {@link #update}; any thread may ask.
  */
 public final class AclAuthorizer implements Authorizer {
-    private record Permissions(long version, Set<Acl> acls, Set<String> admins, Map<ResourceType, AclIndex> indexes) {}
+    private record Permissions(
+            long version,
+            Set<Acl> acls,
+            Set<String> admins,
+            Map<ResourceType, AclIndex> indexes,
+            Map<String, Set<String>> sources) {}
 
     private final Set<String> superUsers;
     private final boolean allowsWithoutAcls;
     private final Audit audit;
-    private volatile Permissions permissions = new Permissions(0, Set.of(), Set.of(), index(Set.of()));
+    private volatile Permissions permissions = new Permissions(0, Set.of(), Set.of(), index(Set.of()), Map.of());
 
     /**
      * @param superUsers principals, such as {@code User:ann}, who may do everything
@@ -38,22 +43,27 @@ public final class AclAuthorizer implements Authorizer {
 
     /** From now on, these are the ACLs and the administrators. */
     public void update(SecurityImage image) {
+        update(image, permissions.sources);
+    }
+
+    /** Also replaces the {@link #deadLetterSources} of all topics. */
+    public void update(SecurityImage image, Map<String, Set<String>> sources) {
         Permissions before = permissions;
         Set<String> admins = image.users().values().stream()
                 .filter(UserImage::admin)
                 .map(UserImage::principal)
                 .collect(Collectors.toUnmodifiableSet());
         boolean sameAcls = image.acls().equals(before.acls);
-        if (!sameAcls || !admins.equals(before.admins)) {
+        if (!sameAcls || !admins.equals(before.admins) || !sources.equals(before.sources)) {
             Map<ResourceType, AclIndex> indexes = sameAcls ? before.indexes : index(image.acls());
-            permissions = new Permissions(before.version + 1, image.acls(), admins, indexes);
+            permissions = new Permissions(before.version + 1, image.acls(), admins, indexes, sources);
         }
     }
 
     /** An authorizer with the same settings, which decides as this one would after an {@link #update}. */
     AclAuthorizer with(SecurityImage image) {
         AclAuthorizer other = new AclAuthorizer(superUsers, allowsWithoutAcls, audit);
-        other.update(image);
+        other.update(image, permissions.sources);
         return other;
     }
 
@@ -133,6 +143,11 @@ public final class AclAuthorizer implements Authorizer {
     }
 
     @Override
+    public Set<String> deadLetterSources(String topic) {
+        return permissions.sources.getOrDefault(topic, Set.of());
+    }
+
+    @Override
     public boolean isAdmin(String principal) {
         return isAdmin(principal, permissions);
     }
@@ -151,8 +166,17 @@ public final class AclAuthorizer implements Authorizer {
         return permissions.version;
     }
 
-    /** What {@link #allows} says for a user with groups, and why. */
+    /** What {@link Access#allows} says for a user with groups, and why. */
     public ExplainAccess.Result explain(
+            Identity user, String host, AclOperation operation, ResourceType type, String name) {
+        Optional<String> hidden = new Access(user, host, this).hiddenSource(operation, type, name);
+        ExplainAccess.Result why = explainAcls(user, host, operation, type, hidden.orElse(name));
+        String reason = hidden.map(source -> "it has dead letters of topic " + source + ", and there ")
+                .orElse("");
+        return new ExplainAccess.Result(why.allowed, reason + why.reason, why.acl, why.decidedBy, why.group);
+    }
+
+    private ExplainAccess.Result explainAcls(
             Identity user, String host, AclOperation operation, ResourceType type, String name) {
         return user.groups().isEmpty()
                 ? explain(user.principal(), host, operation, type, name)

@@ -4,6 +4,7 @@ import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.ResourceType;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Decides who may do what. Any thread may ask. */
 public interface Authorizer {
@@ -51,6 +52,11 @@ public interface Authorizer {
     /** Whether anybody may read the topic {@code copy} who may not read {@code source}. In doubt, it says yes. */
     default boolean exposes(String source, String copy) {
         return false;
+    }
+
+    /** The topics that a reader of this one must be allowed to read too. {@link Access} checks them. */
+    default Set<String> deadLetterSources(String topic) {
+        return Set.of();
     }
 
     /** Whether no ACL can keep the user from anything. */

@@ -7,6 +7,7 @@ import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.api.ExplainAccess;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -38,6 +39,11 @@ record GroupsAuthorizer(AclAuthorizer users, List<String> groups, Audit audit) i
     @Override
     public boolean hasAcl(String principal, String host, AclOperation operation, ResourceType type, String name) {
         return users.indexOf(type).deciding(principal, groups, host, operation, name) != null;
+    }
+
+    @Override
+    public Set<String> deadLetterSources(String topic) {
+        return users.deadLetterSources(topic);
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.ResourceType;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** In a cluster whose brokers have a key: no user can act as one of them, not even who may do everything else. */
 public record UsersOnly(Authorizer users) implements Authorizer {
@@ -20,6 +21,16 @@ public record UsersOnly(Authorizer users) implements Authorizer {
     @Override
     public boolean hasAcl(String principal, String host, AclOperation operation, ResourceType type, String name) {
         return users.hasAcl(principal, host, operation, type, name);
+    }
+
+    @Override
+    public boolean exposes(String source, String copy) {
+        return users.exposes(source, copy);
+    }
+
+    @Override
+    public Set<String> deadLetterSources(String topic) {
+        return users.deadLetterSources(topic);
     }
 
     @Override

@@ -4,7 +4,9 @@ import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.broker.config.ListenerCertificates;
 import io.minikafka.broker.config.ListenerConfig;
 import io.minikafka.broker.handler.LoginHandler;
+import io.minikafka.broker.metadata.DeadLetterSources;
 import io.minikafka.broker.metadata.MetadataCommand;
+import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metrics.QuotaMetrics;
 import io.minikafka.broker.request.ChangeAudit;
@@ -41,6 +43,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -81,7 +84,10 @@ public final class SecurityStart {
             follow(metadata, context.outsideNames()::update);
         }
         if (acls != null) {
-            follow(metadata, acls::update);
+            follow(
+                    metadata,
+                    (before, after) -> false,
+                    image -> acls.update(image.security(), DeadLetterSources.all(image)));
         }
         if (config.hasLogins()) {
             logins = Optional.of(logins(metadata));
@@ -164,14 +170,24 @@ public final class SecurityStart {
 
     /** Calls {@code listener} with the users, permissions and quotas of now, and after each change of them. */
     private static void follow(MetadataStore metadata, Consumer<SecurityImage> listener) {
+        follow(
+                metadata,
+                (before, after) -> before.security().isSame(after.security()),
+                image -> listener.accept(image.security()));
+    }
+
+    private static void follow(
+            MetadataStore metadata,
+            BiPredicate<MetadataImage, MetadataImage> isSame,
+            Consumer<MetadataImage> listener) {
         Object lock = new Object(); // or this thread could undo a change that comes meanwhile
         Runnable update = () -> {
             synchronized (lock) {
-                listener.accept(metadata.image().security());
+                listener.accept(metadata.image());
             }
         };
         metadata.onChange((before, after) -> {
-            if (!before.security().isSame(after.security())) {
+            if (!isSame.test(before, after)) {
                 update.run();
             }
         });

@@ -189,8 +189,12 @@ public final class Topics {
     }
 
     /** Creates the topic that a restore fills, as {@link #create} does. */
-    public CompletableFuture<TopicImage> createRestored(Spec spec, TopicRestore from, int initialPartitions) {
-        return create(spec, topic -> topic.withRestore(from).withInitialPartitions(initialPartitions));
+    public CompletableFuture<TopicImage> createRestored(Spec spec, TopicRestore from, TopicImage saved) {
+        return create(
+                spec,
+                topic -> topic.withRestore(from)
+                        .withInitialPartitions(saved.initialPartitions())
+                        .withDeadLetterSources(saved.deadLetterSources()));
     }
 
     private CompletableFuture<TopicImage> create(Spec spec, UnaryOperator<TopicImage> completion) {

@@ -263,7 +263,8 @@ final class RandomMetadata {
                 random.nextBoolean()
                         ? Optional.empty()
                         : Optional.of(
-                                new TopicRestore("saved", random.nextLong(), random.nextLong(), random.nextBoolean())));
+                                new TopicRestore("saved", random.nextLong(), random.nextLong(), random.nextBoolean())),
+                random.nextBoolean() ? List.of() : List.of(text(), text()));
     }
 
     private PartitionImage partition() {

@@ -1,5 +1,6 @@
 package io.minikafka.cli.queues;
 
+import io.minikafka.admin.ConfigEntry;
 import io.minikafka.admin.Execution;
 import io.minikafka.admin.NewTopic;
 import io.minikafka.cli.configs.ConfigChange;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -75,12 +77,14 @@ public final class QueuesSet implements Callable<Integer> {
     private static void provideDeadLetterTopic(Session session, String name) {
         if (session.get(session.admin().listTopics()).stream()
                 .anyMatch(topic -> topic.name().equals(name))) {
-            session.get(session.admin()
-                    .alterConfigs(name, QueueOptions.setting(Map.of(QueueDefaults.TAKES_DEAD_LETTERS, "true"))));
+            Map<String, String> own = session.get(session.admin().describeConfigs(name)).stream()
+                    .filter(config -> config.source() == ConfigEntry.Source.TOPIC)
+                    .collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value));
+            session.get(session.admin().alterConfigs(name, QueueOptions.setting(QueueDefaults.toAdopt(own, Map::of))));
         } else {
             session.get(session.admin()
                     .createTopic(new NewTopic(name, 1, NewTopic.BROKER_DEFAULT)
-                            .withConfigs(QueueDefaults.ofDeadLetterTopic())));
+                            .withConfigs(QueueDefaults.ofDeadLetterTopic(Map.of()))));
         }
     }
 

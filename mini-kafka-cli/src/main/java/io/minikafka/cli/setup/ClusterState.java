@@ -6,6 +6,8 @@ import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.queues.QueueQuery;
+import io.minikafka.common.IsolationLevel;
+import io.minikafka.common.TopicPartition;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclFilter;
 import io.minikafka.common.acl.AclOperation;
@@ -15,6 +17,7 @@ import io.minikafka.common.api.DescribeQueues;
 import io.minikafka.common.api.DescribeUsers;
 import io.minikafka.common.api.ExplainAccess;
 import io.minikafka.common.api.ListGroups;
+import io.minikafka.common.api.ListOffsets;
 import io.minikafka.common.api.Metadata;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -29,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** What the cluster has now. It asks only for what is used, so a file with only topics needs no other permissions. */
@@ -96,6 +100,17 @@ final class ClusterState {
     List<ConfigEntry> topicConfigs(String name) {
         loadTopicConfigs(List.of(name));
         return topicConfigs.getOrDefault(name, List.of());
+    }
+
+    /** False if that is unknown. */
+    boolean isUnwritten(String topic) {
+        List<ListOffsets.Partition> ends = IntStream.range(
+                        0, topics().get(topic).partitionCount())
+                .mapToObj(number -> new ListOffsets.Partition(
+                        new TopicPartition(topic, number), Optional.empty(), ListOffsets.LATEST))
+                .toList();
+        return session.call(new ListOffsets.Request(IsolationLevel.READ_UNCOMMITTED, ends)).partitions.stream()
+                .allMatch(end -> end.error.isEmpty() && end.offset == 0);
     }
 
     /** The configs that decide what a new topic deletes. For a user who may not see them, it is assumed to have a time limit. */

@@ -140,7 +140,8 @@ final class QueuePlanner {
         Map<String, String> wanted = new HashMap<>(queue.configs().values());
         defaults(queue.topics()).forEach((name, value) -> {
             boolean isAutomatic = name.equals(DEAD_LETTERS) && !own.containsKey(name); // which an export leaves out
-            if ((plan.options.prune() && !isAutomatic) || (isNew && !own.containsKey(name))) {
+            // A worker that starts first creates a plain share group, which ignores delays.
+            if ((plan.options.prune() && !isAutomatic) || (!own.containsKey(name) && (isNew || !isAutomatic))) {
                 wanted.putIfAbsent(name, value);
             }
             if (!own.containsKey(name) && !isNew && !isAutomatic) {
@@ -156,7 +157,7 @@ final class QueuePlanner {
         if (!deadLetters.isEmpty()) {
             plan.problems.check(line, () -> {
                 QueueDefaults.checkDeadLetterTopic(deadLetters, Set.copyOf(queue.topics()));
-                topics.addDeadLetters(deadLetters, id, line);
+                topics.addDeadLetters(deadLetters, id, queue.topics(), line);
             });
         }
     }

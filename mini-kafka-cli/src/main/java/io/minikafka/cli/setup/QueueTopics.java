@@ -5,6 +5,7 @@ import io.minikafka.cli.queues.QueueQuery;
 import io.minikafka.common.api.QueueDefaults;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -58,7 +59,7 @@ final class QueueTopics {
         }
     }
 
-    void addDeadLetters(String topic, String queue, int line) {
+    void addDeadLetters(String topic, String queue, List<String> sources, int line) {
         if (Boolean.parseBoolean(planned(topic, QueueDefaults.TAKES_DEAD_LETTERS))) {
             keep(topic);
         } else if (isListed(topic)) {
@@ -67,12 +68,20 @@ final class QueueTopics {
                     "topic " + topic + " gets the dead letters of queue " + queue + ", so it needs the config "
                             + QueueDefaults.TAKES_DEAD_LETTERS + ": true");
         } else {
+            Map<String, String> ofSource = new HashMap<>();
+            sources.stream()
+                    .filter(source -> topic.equals(QueueDefaults.deadLetterTopic(source)))
+                    .forEach(source -> List.of("retention.ms", "retention.bytes", "cleanup.policy")
+                            .forEach(name -> ofSource.put(name, planned(source, name))));
+            ofSource.values().removeIf(String::isEmpty);
             set(
                     topic,
                     line,
                     exists(topic)
-                            ? Map.of(QueueDefaults.TAKES_DEAD_LETTERS, "true")
-                            : QueueDefaults.ofDeadLetterTopic());
+                            ? QueueDefaults.toAdopt(
+                                    ConfigDiff.own(plan.cluster.topicConfigs(topic)),
+                                    () -> plan.cluster.isUnwritten(topic) ? ofSource : Map.of())
+                            : QueueDefaults.ofDeadLetterTopic(ofSource));
         }
     }
 

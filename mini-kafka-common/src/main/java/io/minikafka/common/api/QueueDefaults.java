@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** The names that a queue may have, and the configs with which a new queue and its new topics start. */
 public final class QueueDefaults {
@@ -57,9 +58,24 @@ public final class QueueDefaults {
         return configs;
     }
 
-    public static Map<String, String> ofDeadLetterTopic() {
+    /** Takes the retention from the own configs of the source, which only an automatic topic without records should get. */
+    public static Map<String, String> ofDeadLetterTopic(Map<String, String> ofSource) {
         Map<String, String> configs = new HashMap<>(KEEPS_RECORDS);
+        if (ofSource.getOrDefault("cleanup.policy", "delete").contains("delete")) { // else its retention does not apply
+            configs.replaceAll(
+                    (name, value) -> name.startsWith("retention.") ? ofSource.getOrDefault(name, value) : value);
+        }
         configs.put(TAKES_DEAD_LETTERS, "true");
         return configs;
+    }
+
+    /** Whether a topic with these own configs may have been created by its first use. A cluster adds one config to each topic. */
+    public static boolean areUnchosen(Map<String, String> own) {
+        return Set.of("min.insync.replicas").containsAll(own.keySet());
+    }
+
+    /** What an existing topic with these own configs has to set to take dead letters. */
+    public static Map<String, String> toAdopt(Map<String, String> own, Supplier<Map<String, String>> ofSource) {
+        return areUnchosen(own) ? ofDeadLetterTopic(ofSource.get()) : Map.of(TAKES_DEAD_LETTERS, "true");
     }
 }

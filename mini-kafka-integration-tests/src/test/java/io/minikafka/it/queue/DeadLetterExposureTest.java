@@ -60,7 +60,7 @@ final class DeadLetterExposureTest {
 
         rejectASecret();
 
-        assertThat(awaitRefusal()).contains("User:ann", "secrets");
+        assertThat(awaitRefusal()).contains("dead who may not read topic secrets");
         assertThat(deadLetters()).isEmpty();
         allowAnn("TOPIC", "secrets", "READ");
         awaitTheDeadLetter();
@@ -85,7 +85,7 @@ final class DeadLetterExposureTest {
 
         rejectASecret();
 
-        assertThat(awaitRefusal()).contains("User:ann", "secrets");
+        assertThat(awaitRefusal()).contains("dead who may not read topic secrets");
         assertThat(deadLetters()).isEmpty();
         allowAnn("TOPIC", "secrets", "READ");
         awaitTheDeadLetter();
@@ -111,7 +111,7 @@ final class DeadLetterExposureTest {
         rejectASecret();
 
         assertThat(awaitRefusal()).contains("dlq.secrets who may not read topic secrets");
-        assertThat(call("ann", "fetch", fetch).toString()).doesNotContain("salary");
+        assertThat(reply("ann", "fetch", fetch).toString()).contains("without READ on secrets");
         allowAnn("TOPIC", "secrets", "READ");
         await().atMost(Duration.ofSeconds(40))
                 .until(() -> call("ann", "fetch", fetch).toString().contains("salary"));

@@ -243,7 +243,7 @@ final class UserGroupsTest {
                     .result();
             await().atMost(Duration.ofMinutes(1))
                     .until(() -> answer(root, "describeQueues", "{groups:['mailers']}")
-                            .contains("through the same group of users"));
+                            .contains("dead who may not read topic pay"));
             String fetchDead = FETCH.replace("pay", "dead");
             assertThat(answer(ann, "fetch", fetchDead)).doesNotContain("salary");
 

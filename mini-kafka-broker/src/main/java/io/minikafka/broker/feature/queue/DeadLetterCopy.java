@@ -2,8 +2,8 @@ package io.minikafka.broker.feature.queue;
 
 import io.minikafka.broker.feature.queue.core.DeadRun;
 import io.minikafka.broker.log.LogRegion;
+import io.minikafka.broker.metadata.DeadLetterSources;
 import io.minikafka.broker.metadata.TopicImage;
-import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.NotLocalException;
 import io.minikafka.broker.topic.config.ShareSettings;
 import io.minikafka.common.QueueHeaders;
@@ -48,6 +48,7 @@ final class DeadLetterCopy {
     private final Queue<Dead> rest = new ArrayDeque<>();
     private final Map<Long, CompletableFuture<Outcome>> begun = new LinkedHashMap<>(); // in this step, by offset
     private ShareSettings settings;
+    private TopicImage target; // of this step
     private int bytes; // of this step
     private Optional<CompletableFuture<Void>> download = Optional.empty();
 
@@ -89,25 +90,25 @@ final class DeadLetterCopy {
 
     /** Completes when {@link #step} may run. */
     CompletableFuture<?> prepare() {
-        return settings.hasAutomaticDeadLetters()
+        CompletableFuture<?> provided = settings.hasAutomaticDeadLetters()
                 ? context.deadLetterTopics()
-                        .provide(group, log.partition().id().topic())
+                        .provide(group, source())
                         .thenRun(() -> settings = context.settings().share(group))
                 : CompletableFuture.completedFuture(null);
+        return provided.thenCompose(done -> {
+            target = topic();
+            return protect(target);
+        });
     }
 
     CompletableFuture<List<Outcome>> step() {
         begun.clear();
         bytes = 0;
         download = Optional.empty();
-        TopicImage topic = topic();
-        if (settings.copyRecord()) {
-            settings.deadLetterUser().ifPresent(user -> requireNoExposure(user, topic.name()));
-        }
         long startNanos = System.nanoTime();
         do {
             try {
-                copyFromNextBatch(topic);
+                copyFromNextBatch(target);
             } catch (NotLocalException e) {
                 download = Optional.of(e.retry());
                 break;
@@ -135,24 +136,32 @@ final class DeadLetterCopy {
                         ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "the dead-letter topic " + name + " does not exist"));
     }
 
-    private void requireNoExposure(String user, String deadLetterTopic) {
-        Access access = Access.of(user, context.authorizer()).orElseThrow();
-        String source = log.partition().id().topic();
-        if (settings.hasAutomaticDeadLetters() && context.authorizer().exposes(source, deadLetterTopic)) {
+    private String source() {
+        return log.partition().id().topic();
+    }
+
+    /**
+     * Keeps dead letters from those who may not read their source, unless an administrator has named the topic. An automatic name does
+     * not count as that, because commands and exported files fill it in. The stored source holds if the ACLs change later, and the check
+     * of today's ACLs where no source is known: at a mirror, or at a broker of the previous release.
+     */
+    private CompletableFuture<?> protect(TopicImage topic) {
+        boolean isShared = settings.deadLetterUser().isEmpty()
+                && DeadLetterSources.namedIn(topic, context.metadata().image()).isEmpty();
+        if (isShared || !settings.copyRecord()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        if (context.authorizer().exposes(source(), topic.name())) {
             throw BrokerException.ofElement(
                     ErrorCode.TOPIC_AUTHORIZATION_FAILED,
-                    "the ACLs may let somebody read the dead-letter topic " + deadLetterTopic
-                            + " who may not read topic " + source
-                            + "; change them, or choose this or another topic with mini-kafka queues set --dead-letters");
+                    "the ACLs may let somebody read the dead-letter topic " + topic.name()
+                            + " who may not read topic " + source()
+                            + "; change them, or let an administrator name a topic other than dlq.TOPIC with"
+                            + " mini-kafka queues set --dead-letters");
         }
-        if (access.exposedIn(deadLetterTopic).test(source)) {
-            throw BrokerException.ofElement(
-                    ErrorCode.TOPIC_AUTHORIZATION_FAILED,
-                    access.principal() + " has chosen the dead-letter topic " + deadLetterTopic
-                            + " and may read it, but may not read topic " + source
-                            + (Access.hasGroups(user) ? " through the same group of users" : "")
-                            + "; name a dead-letter topic that this user may not read, or grant READ if the user may see these records");
-        }
+        return topic.deadLetterSources().contains(source())
+                ? CompletableFuture.completedFuture(null)
+                : context.metadata().submit(new DeadLetterSources.Add(topic.name(), source()));
     }
 
     /** Copies dead records from one batch. An exception applies to the first record in {@code rest}. */

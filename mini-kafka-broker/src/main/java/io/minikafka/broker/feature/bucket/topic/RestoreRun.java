@@ -168,7 +168,7 @@ final class RestoreRun {
         Topics.Spec spec = new Topics.Spec(order.name, saved.partitionCount(), replicasOf(saved), saved.configs());
         return order.isDryRun
                 ? Failures.await(topics.check(Access.BROKER, spec)).withRestore(from)
-                : Failures.await(topics.createRestored(spec, from, saved.initialPartitions()));
+                : Failures.await(topics.createRestored(spec, from, saved));
     }
 
     /** A restore point also has the factor 1 for a topic that follows the size of its cluster, so that gives the default. */

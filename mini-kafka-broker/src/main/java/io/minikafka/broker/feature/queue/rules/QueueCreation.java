@@ -10,6 +10,7 @@ import io.minikafka.common.api.CreateTopics;
 import io.minikafka.common.api.DescribeConfigs;
 import io.minikafka.common.api.DescribeQueues;
 import io.minikafka.common.api.ListGroups;
+import io.minikafka.common.api.ListOffsets;
 import io.minikafka.common.api.OffsetTarget;
 import io.minikafka.common.api.QueueDefaults;
 import io.minikafka.common.api.Settlement;
@@ -55,9 +56,13 @@ public final class QueueCreation {
         boolean starts = isUnread && !hasWorkers;
         validate(request, configs, starts);
 
+        boolean takesOver = !request.groupOnly
+                && deadLetters.equals(QueueDefaults.deadLetterTopic(request.topic))
+                && lookups.findTopic(request.topic).isPresent();
         boolean deletes = !request.groupOnly && provideTopic(request);
         if (!request.groupOnly && !deadLetters.isEmpty()) {
-            provideDeadLetterTopic(deadLetters, request.replicationFactor);
+            provideDeadLetterTopic(
+                    deadLetters, request.replicationFactor, takesOver ? ownConfigs(request.topic) : Map.of());
         }
         // This broker may not know the new dead-letter topic yet.
         patiently(() -> deadLetters.isEmpty() || request.groupOnly ? null : lookups.topic(deadLetters));
@@ -80,11 +85,34 @@ public final class QueueCreation {
                 changed);
     }
 
-    /** A new topic keeps its dead letters for ever. */
-    private void provideDeadLetterTopic(String name, int replicationFactor) {
-        if (!createIfMissing(new CreateTopics.Topic(name, 1, replicationFactor, QueueDefaults.ofDeadLetterTopic()))) {
-            alterTopic(name, QueueDefaults.TAKES_DEAD_LETTERS, "true");
+    private void provideDeadLetterTopic(String name, int replicationFactor, Map<String, String> ofSource) {
+        if (!createIfMissing(
+                new CreateTopics.Topic(name, 1, replicationFactor, QueueDefaults.ofDeadLetterTopic(ofSource)))) {
+            alterTopic(
+                    name,
+                    QueueDefaults.toAdopt(
+                            ownConfigs(name), () -> patiently(() -> isUnwritten(name)) ? ofSource : Map.of()));
         }
+    }
+
+    private boolean isUnwritten(String topic) {
+        var ends = lookups.offsets(Lookups.partitions(lookups.topic(topic)), ListOffsets.LATEST)
+                .values();
+        ends.forEach(end -> Lookups.check(end.error));
+        return ends.stream().allMatch(end -> end.offset == 0);
+    }
+
+    private Map<String, String> ownConfigs(String topic) {
+        DescribeConfigs.Topic described = patiently(() -> {
+            DescribeConfigs.Topic one = calls.call(new DescribeConfigs.Request(List.of(topic), false))
+                    .topics
+                    .get(0);
+            Lookups.check(one.error);
+            return one;
+        });
+        return described.configs.stream()
+                .filter(config -> config.source.equals("topic"))
+                .collect(Collectors.toMap(config -> config.name, config -> config.value));
     }
 
     private Optional<DescribeQueues.Group> findQueue(CreateQueue.Request request) {
@@ -137,7 +165,8 @@ public final class QueueCreation {
         }
         List<String> groups = patiently(() -> lookups.consumedBy(request.topic));
         if (!groups.isEmpty() && !groups.contains(request.groupId)) {
-            alterTopic(request.topic, QueueDefaults.CONSUMED_BY, String.join(",", groups) + "," + request.groupId);
+            alterTopic(
+                    request.topic, Map.of(QueueDefaults.CONSUMED_BY, String.join(",", groups) + "," + request.groupId));
         }
         return !groups.isEmpty();
     }
@@ -158,8 +187,8 @@ public final class QueueCreation {
         return true;
     }
 
-    private void alterTopic(String topic, String name, String value) {
-        List<AlterConfigs.Topic> change = List.of(new AlterConfigs.Topic(topic, Map.of(name, value), List.of()));
+    private void alterTopic(String topic, Map<String, String> configs) {
+        List<AlterConfigs.Topic> change = List.of(new AlterConfigs.Topic(topic, configs, List.of()));
         Lookups.check(calls.call(new AlterConfigs.Request(change, false)).topics.get(0).error);
     }
 
