@@ -298,7 +298,7 @@ final class LogTrim {
         LogView now = log.view();
         while (now.segmentCount() > 1 && now.endOffsetOf(0) <= now.logStartOffset()) {
             Segment oldest = now.segment(0);
-            if (marksStart && markedStart < now.logStartOffset()) {
+            if (markedStart < now.logStartOffset()) {
                 markStart();
             }
             log.durability().leaveJournal(now.endOffsetOf(0));
