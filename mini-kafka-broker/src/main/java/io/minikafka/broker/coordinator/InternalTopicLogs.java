@@ -17,8 +17,10 @@ import io.minikafka.common.record.RecordCursor;
 import io.minikafka.common.record.TimestampType;
 import java.nio.ByteBuffer;
 import java.time.InstantSource;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import org.slf4j.Logger;
@@ -33,8 +35,7 @@ public final class InternalTopicLogs implements InternalTopic {
     private final String topic;
     private final InstantSource clock;
     private final String refusal;
-
-    private boolean refused; // the last append, which the broker's log says; written by the coordinator's owner
+    private final Set<TopicPartition> refused = new HashSet<>(); // at their last append; for the coordinator's owner
 
     /** @param refusal tells an operator what it means that the topic cannot be written */
     public InternalTopicLogs(
@@ -141,12 +142,11 @@ public final class InternalTopicLogs implements InternalTopic {
                 role.requireWritable(true);
 
                 partition.append(bytes);
-                refused = false;
+                refused.remove(partition.id());
             } catch (BrokerException e) {
                 BrokerException answer = ofCoordinator(e);
-                if (!refused && answer.code() != ErrorCode.NOT_COORDINATOR) {
+                if (answer.code() != ErrorCode.NOT_COORDINATOR && refused.add(partition.id())) {
                     LOG.warn("{}: {}", refusal, e.getMessage());
-                    refused = true;
                 }
                 throw answer;
             }
