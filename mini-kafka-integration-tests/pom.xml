@@ -141,6 +141,17 @@
             <scope>test</scope>
         </dependency>
         <dependency>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-buffer</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.ow2.asm</groupId>
+            <artifactId>asm-commons</artifactId>
+            <version>${asm.version}</version>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
             <groupId>com.tngtech.archunit</groupId>
             <artifactId>archunit</artifactId>
             <scope>test</scope>
@@ -567,6 +578,8 @@
                                 <dependency>io.minikafka:mini-kafka-formats</dependency>
                                 <dependency>io.minikafka:mini-kafka-oidc</dependency>
                                 <dependency>io.minikafka:mini-kafka-distribution</dependency>
+                                <!-- For the agent of the simulation. -->
+                                <dependency>org.ow2.asm:asm-commons</dependency>
                                 <!-- Used by Kafka's authorizer, tools and log, which come without what they depend on. -->
                                 <dependency>org.apache.kafka:kafka-server-common</dependency>
                                 <dependency>org.apache.kafka:kafka-tools-api</dependency>

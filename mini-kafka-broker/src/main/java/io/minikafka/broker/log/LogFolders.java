@@ -110,6 +110,15 @@ final class LogFolders {
         }
     }
 
+    /** Makes the renames of {@link #remove} durable. */
+    void storeNames() {
+        try {
+            syncNames();
+        } catch (IOException e) {
+            throw LogErrors.storageError("deleting partitions in " + data.path(), e);
+        }
+    }
+
     private void createUnsynced(TopicPartition partition) {
         creating.lock();
         try {
@@ -189,10 +198,12 @@ final class LogFolders {
 
     /** False if the folder is known to be that of a topic with another id. */
     boolean mayBelongTo(TopicPartition partition, String topicId, FolderListing listing) {
-        return topicId(partition, listing)
-                .or(() -> notedTopicId(partition))
-                .orElse(topicId)
-                .equals(topicId);
+        return owner(partition, listing).orElse(topicId).equals(topicId);
+    }
+
+    /** The id of the folder's topic, if it is known. */
+    Optional<String> owner(TopicPartition partition, FolderListing listing) {
+        return topicId(partition, listing).or(() -> notedTopicId(partition));
     }
 
     /** Writes the topic id into the folder. Only if it is not noted, it has to survive a power cut. */

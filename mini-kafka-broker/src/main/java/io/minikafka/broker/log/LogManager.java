@@ -49,6 +49,7 @@ public final class LogManager {
     private final Set<TopicPartition> truncated = ConcurrentHashMap.newKeySet(); // since the start
     private final Set<TopicPartition> prepared = new HashSet<>(); // only for the thread that creates logs
     private final Set<TopicPartition> troubled = ConcurrentHashMap.newKeySet();
+    private final Set<TopicPartition> unknown = ConcurrentHashMap.newKeySet();
     private final CleanerOffsets cleanerOffsets;
     private final ReportedLosses losses;
     private final boolean wasInCluster; // before this start
@@ -188,8 +189,10 @@ public final class LogManager {
             losses.add(partition, log.lossesAtOpen());
         }
         opened(log, stored);
-        if (!claimed && spec.config().flush().syncsEachCommit() && !logs.hasStoredRecoveryPoints()) {
-            checkpointer.storeSoon(); // without a checkpoint, what a power cut leaves counts as damage
+        // Without a checkpoint, what a power cut leaves counts as damage, and deleteMovedLogs does not know the folder.
+        boolean isFirst = spec.config().flush().syncsEachCommit() && !logs.hasStoredRecoveryPoints();
+        if (!claimed && (isFirst || folder.isInCluster())) {
+            checkpointer.storeSoon();
         }
         return log;
     }
@@ -474,8 +477,30 @@ public final class LogManager {
             } else {
                 LOG.warn("{} belongs to no partition of this broker, and is left as it is", folders.of(partition));
                 forget(partition); // or a later start in a cluster would take it for a moved one
+                unknown.add(partition);
             }
         }
+    }
+
+    /** The folders that the start has left as they are, unless a partition has taken their name since. */
+    public List<TopicPartition> unknownFolders() {
+        return unknown.stream().sorted().toList();
+    }
+
+    /**
+     * Deletes those of these partitions' folders that have the given topic id. No power cut brings their names back afterwards.
+     *
+     * @throws BrokerException KAFKA_STORAGE_ERROR
+     */
+    public void finishDeletions(Map<TopicPartition, String> topicIds) {
+        topicIds.forEach((partition, topicId) -> {
+            if (folders.exists(partition)
+                    && folders.owner(partition, folders.listing(partition)).equals(Optional.of(topicId))) {
+                folders.adopt(partition);
+                deleteLog(partition);
+            }
+        });
+        folders.storeNames();
     }
 
     /** The same as {@link #deleteLog}, but a failure is only logged. */
@@ -496,6 +521,7 @@ public final class LogManager {
      */
     public void deleteLog(TopicPartition partition) {
         forget(partition);
+        unknown.remove(partition);
         losses.forget(partition);
         cleanerOffsets.remove(partition);
         folders.remove(partition);

@@ -2,29 +2,36 @@ package io.minikafka.broker.metadata;
 
 import io.minikafka.broker.security.SecurityChange;
 import io.minikafka.broker.storage.FileSystem;
+import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.JsonObject;
 import io.netty.util.concurrent.EventExecutor;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The metadata of a single broker. A change is written to {@code topics.json} before anybody sees it, or to {@code security.json}
- * if it is about users, permissions or quotas.
+ * if it is about users, permissions or quotas. The file lists a deleted topic until its folders are gone, so that a start can finish
+ * the deletion.
  *
  * <p>Threads: only {@code owner} applies commands and calls the listeners. The other methods may be called from any thread.
  */
@@ -48,6 +55,8 @@ public final class LocalMetadata implements MetadataStore {
     private final Queue<Change> waiting = new ArrayDeque<>(); // for the owner, which alone touches it
     private volatile MetadataImage image = MetadataImage.EMPTY; // written by the owner
     private volatile int partitions; // of the image
+    private List<TopicImage> deleted = List.of(); // whose folders may still exist; for the owner
+    private Consumer<Map<TopicPartition, String>> deleteFolders = topicIds -> {};
 
     private record Change(
             Function<MetadataImage, MetadataCommand> decision, CompletableFuture<MetadataImage> applied) {}
@@ -64,6 +73,11 @@ public final class LocalMetadata implements MetadataStore {
         listeners.add(listener);
     }
 
+    /** {@code deletion} durably removes the folders that have these partitions and topic ids, or throws. To be called before {@link #load}. */
+    public void deleteFoldersWith(Consumer<Map<TopicPartition, String>> deletion) {
+        deleteFolders = deletion;
+    }
+
     /** People paste {@code topics.json} into bug reports, so that secrets have a file of their own. */
     public static Path securityFile(Path file) {
         return file.resolveSibling("security.json");
@@ -76,7 +90,12 @@ public final class LocalMetadata implements MetadataStore {
 
     /** Reads what a single broker has written; nothing if it has not. */
     public static MetadataImage read(FileSystem files, Path file) throws IOException {
-        MetadataImage stored = files.exists(file) ? MetadataJson.readImage(file) : MetadataImage.EMPTY;
+        return read(files, file, MetadataJson::readImage);
+    }
+
+    private static MetadataImage read(FileSystem files, Path file, Function<JsonObject, MetadataImage> reader)
+            throws IOException {
+        MetadataImage stored = files.exists(file) ? MetadataJson.read(file, reader) : MetadataImage.EMPTY;
         if (files.exists(sourceConfigsFile(file))) {
             stored = SourceConfigsFile.read(sourceConfigsFile(file), stored);
         }
@@ -97,11 +116,15 @@ public final class LocalMetadata implements MetadataStore {
 
     /** Reads the files, if they exist. Called once, before the first command. */
     public MetadataImage load() throws IOException {
-        image = read(files, file);
+        image = read(files, file, json -> {
+            deleted = MetadataJson.readDeletedTopics(json);
+            return MetadataJson.readImage(json);
+        });
         partitions = image.partitionCount();
         if (files.exists(sourceConfigsFile(file))) {
             dropUnusedSourceConfigs(image); // a crash may have left some
         }
+        finishDeletions();
         return image;
     }
 
@@ -281,6 +304,11 @@ public final class LocalMetadata implements MetadataStore {
         assert owner.inEventLoop();
         MetadataImage before = image;
         boolean mirrorsChange = !after.mirrors().equals(before.mirrors());
+        List<TopicImage> gone = Stream.concat(deleted.stream(), before.topics().values().stream())
+                .filter(topic -> after.topic(topic.name())
+                        .filter(same -> same.topicId().equals(topic.topicId()))
+                        .isEmpty())
+                .toList();
         try {
             if (mirrorsChange) { // first, so that no mirror is ever without its config
                 SourceConfigsFile.write(files, sourceConfigsFile(file), SourceConfigsFile.of(before, after));
@@ -288,7 +316,7 @@ public final class LocalMetadata implements MetadataStore {
             files.replace(
                     target,
                     target.equals(file)
-                            ? MetadataJson.bytes(after.withoutSecurity())
+                            ? MetadataJson.bytes(after.withoutSecurity(), gone)
                             : MetadataJson.bytes(after.security()));
         } catch (IOException e) {
             throw new BrokerException(ErrorCode.KAFKA_STORAGE_ERROR, "write " + target + ": " + e.getMessage(), e);
@@ -298,7 +326,25 @@ public final class LocalMetadata implements MetadataStore {
         }
         image = after;
         partitions = after.partitionCount();
+        deleted = gone;
         callListeners(before, after);
+        finishDeletions();
+    }
+
+    /** The file must not list them any longer than necessary: an operator may bring their folders back from a backup. */
+    private void finishDeletions() {
+        if (deleted.isEmpty()) {
+            return;
+        }
+        Map<TopicPartition, String> topicIds = new HashMap<>();
+        deleted.forEach(topic -> topic.partitions().forEach(partition -> topicIds.put(partition, topic.topicId())));
+        try {
+            deleteFolders.accept(topicIds);
+            files.replace(file, MetadataJson.bytes(image.withoutSecurity()));
+            deleted = List.of();
+        } catch (IOException | BrokerException e) {
+            LOG.warn("The next change or start finishes the deletion of topics: {}", e.getMessage());
+        }
     }
 
     /** The change is stored, so every listener gets it. Throws the first failure of a listener, and logs later ones. */

@@ -15,6 +15,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
@@ -31,6 +32,11 @@ public final class MetadataJson {
 
     public static MetadataImage readImage(Path file) throws IOException {
         return read(file, MetadataJson::readImage);
+    }
+
+    /** The topics that {@link #bytes(MetadataImage, List)} has stored beside the image. */
+    static List<TopicImage> readDeletedTopics(JsonObject in) {
+        return in.listOrEmpty("deletedTopics", TopicJson::read);
     }
 
     /** Reads {@code security.json} of a single broker. */
@@ -122,7 +128,12 @@ public final class MetadataJson {
 
     /** The content of a file, which people can read, too. */
     public static byte[] bytes(MetadataImage image) throws IOException {
-        return bytes(out -> write(out, image));
+        return bytes(image, List.of());
+    }
+
+    /** @param deleted the deleted topics whose folders may still exist */
+    static byte[] bytes(MetadataImage image, List<TopicImage> deleted) throws IOException {
+        return bytes(out -> write(out, image, deleted));
     }
 
     static byte[] bytes(SecurityImage security) throws IOException {
@@ -145,6 +156,10 @@ public final class MetadataJson {
 
     /** Leaves out what only a cluster has if there is none. */
     public static void write(JsonGenerator out, MetadataImage image) throws IOException {
+        write(out, image, List.of());
+    }
+
+    private static void write(JsonGenerator out, MetadataImage image, List<TopicImage> deleted) throws IOException {
         out.writeStartObject();
         out.writeNumberField("format", FORMAT);
         if (image.version() > 0) {
@@ -170,6 +185,9 @@ public final class MetadataJson {
             Json.writeObjects(out, "mirrors", image.mirrors().values(), MirrorJson::writeFields);
         }
         Json.writeObjects(out, "topics", image.topics().values(), TopicJson::writeFields);
+        if (!deleted.isEmpty()) {
+            Json.writeObjects(out, "deletedTopics", deleted, TopicJson::writeFields);
+        }
         if (!image.security().isEmpty()) {
             out.writeObjectFieldStart("security");
             SecurityJson.writeFields(out, image.security());

@@ -126,6 +126,7 @@ final class LogsStart {
                             + partitions.iterator().next() + " first; bring the file back, or move the folders away");
         }
         local = new LocalMetadata(folder.files(), file, owner);
+        local.deleteFoldersWith(logs::finishDeletions);
         local.load();
         return local;
     }

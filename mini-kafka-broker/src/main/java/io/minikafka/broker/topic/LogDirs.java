@@ -94,7 +94,18 @@ public final class LogDirs {
                         .map(this::of)
                         .toList());
         return new DescribeLogDirs.Result(
-                folder.toAbsolutePath().toString(), space.totalBytes(), space.usableBytes(), partitions, warnings);
+                folder.toAbsolutePath().toString(), space.totalBytes(), space.usableBytes(), partitions, warnings());
+    }
+
+    private List<String> warnings() {
+        List<TopicPartition> unknown = registry.unknownFolders();
+        if (unknown.isEmpty()) {
+            return warnings;
+        }
+        String warning = folder + " has directories that belong to no partition of this broker: "
+                + unknown.stream().map(TopicPartition::toString).collect(Collectors.joining(", "))
+                + ". Look at them with mini-kafka dump-log, and delete them if you do not need their records";
+        return Stream.concat(warnings.stream(), Stream.of(warning)).toList();
     }
 
     /** The partitions that this broker has. Another broker may have the others. */

@@ -305,6 +305,11 @@ public final class TopicRegistry {
         return logs.losses();
     }
 
+    /** See {@link LogManager#unknownFolders}. */
+    List<TopicPartition> unknownFolders() {
+        return logs.unknownFolders();
+    }
+
     /** See {@link LogManager#ignoresCase}. */
     boolean ignoresCase() {
         return logs.ignoresCase();

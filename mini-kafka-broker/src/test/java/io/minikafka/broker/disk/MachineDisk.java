@@ -84,6 +84,12 @@ public final class MachineDisk implements FileSystem {
         cutPower(root, Survival.any(random), Survival.any(random));
     }
 
+    /** The same, but only what was synced survives. */
+    public void cutPowerToSynced() {
+        bootId++;
+        cutPower(root, Survival.NOTHING, Survival.NOTHING);
+    }
+
     private void cutPower(Folder folder, Survival ofNames, Survival ofContents) {
         folder.names.cutPower(ofNames, random);
         for (String name : folder.names.list()) {

@@ -26,6 +26,8 @@ final class CallRewriter extends ClassVisitor {
     /** An overload without a target fails with a {@link NoSuchMethodError}. */
     private static final Set<String> REDIRECTED = Set.of(
             "io/minikafka/broker/cluster/replica/ReplicaThreads.newLoops",
+            "io/minikafka/broker/feature/bucket/BackupThreads.threads",
+            "io/minikafka/broker/feature/bucket/topic/TopicRestores.pool",
             "io/minikafka/broker/health/Watchdog.start",
             "io/minikafka/broker/log/sync/FlushThreads.of",
             "io/minikafka/broker/metrics/Sampler.runAlways",
@@ -50,6 +52,7 @@ final class CallRewriter extends ClassVisitor {
             "java/time/InstantSource.system",
             "java/util/UUID.randomUUID",
             "java/util/concurrent/CompletableFuture.completeOnTimeout",
+            "java/util/concurrent/CompletableFuture.get",
             "java/util/concurrent/CompletableFuture.join",
             "java/util/concurrent/CompletableFuture.orTimeout",
             "java/util/concurrent/Executors.newFixedThreadPool",
@@ -64,7 +67,6 @@ final class CallRewriter extends ClassVisitor {
             "java/net/Socket.<init>",
             "java/nio/channels/ServerSocketChannel.open",
             "java/nio/channels/SocketChannel.open",
-            "java/util/concurrent/CompletableFuture.get",
             "java/util/concurrent/CountDownLatch.await");
 
     private static final Map<String, String> REPLACED_TYPES = Map.of(

@@ -1,5 +1,6 @@
 package io.minikafka.broker.simulation.runtime;
 
+import io.minikafka.broker.disk.MachineDisk;
 import io.minikafka.broker.health.Watchdog;
 import io.minikafka.broker.log.sync.FlushThreads;
 import io.minikafka.broker.metrics.Sampler;
@@ -20,6 +21,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.management.ThreadMXBean;
+import java.nio.file.Files;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -29,8 +31,10 @@ import java.time.InstantSource;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -111,6 +115,19 @@ public final class Redirects {
         return future.join();
     }
 
+    public static <T> T get(CompletableFuture<T> future) throws ExecutionException, InterruptedException {
+        Scheduler.active().await(future::isDone);
+        return future.get();
+    }
+
+    public static <T> T get(CompletableFuture<T> future, long timeout, TimeUnit unit)
+            throws ExecutionException, InterruptedException, TimeoutException {
+        if (!Scheduler.active().await(future::isDone, timeout, unit)) {
+            throw new TimeoutException();
+        }
+        return future.get();
+    }
+
     public static void sleep(TimeUnit unit, long duration) {
         Scheduler.active().await(() -> false, duration, unit);
     }
@@ -168,6 +185,14 @@ public final class Redirects {
         return process().newThread();
     }
 
+    public static ScheduledThreadPoolExecutor threads(String name, int count) {
+        return new SimulatedPool(process().newThread());
+    }
+
+    public static ExecutorService pool(String name, int count) {
+        return process().newThread();
+    }
+
     public static EventLoopGroup newLoops(int count) {
         return process().newThread();
     }
@@ -218,8 +243,11 @@ public final class Redirects {
 
     // Files
 
+    /** A file that a setting names may be a real one. */
     public static InputStream newInputStream(Path file, OpenOption... options) throws IOException {
-        return new ByteArrayInputStream(process().disk().read(file));
+        return file.startsWith(MachineDisk.ROOT)
+                ? new ByteArrayInputStream(process().disk().read(file))
+                : Files.newInputStream(file, options);
     }
 
     // Identities

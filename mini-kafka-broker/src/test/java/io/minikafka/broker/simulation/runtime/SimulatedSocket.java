@@ -112,12 +112,14 @@ final class SimulatedSocket extends AbstractChannel {
         return new AbstractUnsafe() {
             @Override
             public void connect(SocketAddress remote, SocketAddress local, ChannelPromise promise) {
-                Future<?> timeout = eventLoop()
-                        .schedule(
-                                () -> promise.tryFailure(new ConnectTimeoutException("connection timed out")),
-                                config.getConnectTimeoutMillis(),
-                                TimeUnit.MILLISECONDS);
-                promise.addListener(done -> timeout.cancel(false));
+                if (config.getConnectTimeoutMillis() > 0) {
+                    Future<?> timeout = eventLoop()
+                            .schedule(
+                                    () -> promise.tryFailure(new ConnectTimeoutException("connection timed out")),
+                                    config.getConnectTimeoutMillis(),
+                                    TimeUnit.MILLISECONDS);
+                    promise.addListener(done -> timeout.cancel(false));
+                }
                 closeFuture().addListener(closed -> promise.tryFailure(new ClosedChannelException()));
                 flow = new Links.Flow(process.host(), Network.host(remote));
                 process.network()

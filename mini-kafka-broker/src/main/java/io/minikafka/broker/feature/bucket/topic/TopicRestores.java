@@ -35,10 +35,10 @@ public final class TopicRestores implements AutoCloseable {
     private static final int MAX_RUNS = 100;
     private static final long DESCRIBE_WAIT_MS = 500;
 
-    private final ExecutorService runThreads = threads("mini-kafka-bucket-restore", AT_ONCE);
-    private final ExecutorService copyThreads = threads("mini-kafka-bucket-restore-copy", AT_ONCE);
+    private final ExecutorService runThreads = pool("mini-kafka-bucket-restore", AT_ONCE);
+    private final ExecutorService copyThreads = pool("mini-kafka-bucket-restore-copy", AT_ONCE);
     private final ExecutorService downloads =
-            threads("mini-kafka-bucket-restore-download", BackupLimits.PARALLEL_REQUESTS);
+            pool("mini-kafka-bucket-restore-download", BackupLimits.PARALLEL_REQUESTS);
     private final RestoreParts parts;
     private final RestoreSteps steps;
     private final Map<String, Run> runs = new LinkedHashMap<>(); // by id, oldest first
@@ -51,7 +51,7 @@ public final class TopicRestores implements AutoCloseable {
     }
 
     /** {@link #MAX_RUNS} bounds the queues. */
-    private static ExecutorService threads(String name, int count) {
+    private static ExecutorService pool(String name, int count) {
         ThreadPoolExecutor threads = new ThreadPoolExecutor(
                 count, count, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(), new DefaultThreadFactory(name, true));
         threads.allowCoreThreadTimeOut(true);
