@@ -13,6 +13,7 @@ public enum FolderFeature {
     private final int format;
     private final String description;
 
+    @SuppressWarnings("UnusedMethod") // the table is empty until this release stores something new
     FolderFeature(int format, String description) {
         this.format = format;
         this.description = description;
