@@ -35,6 +35,7 @@ final class CallRewriter extends ClassVisitor {
             "io/minikafka/broker/network/NetworkServer.requireFreePort",
             "io/minikafka/broker/storage/FolderLock.bootId",
             "io/minikafka/broker/storage/FolderOrigin.changed",
+            "io/minikafka/broker/storage/Generation.prefixOf",
             "io/netty/bootstrap/Bootstrap.channel",
             "io/netty/bootstrap/ServerBootstrap.channel",
             "io/netty/channel/ChannelFuture.awaitUninterruptibly",

@@ -270,6 +270,11 @@ public final class Redirects {
         return FileTime.fromMillis(0);
     }
 
+    /** A simulated file has no inode, and is never a copy. */
+    public static String prefixOf(Path mark) {
+        return "generation.0.";
+    }
+
     private static SimulatedProcess process() {
         return Scheduler.active().currentProcess();
     }
