@@ -60,7 +60,7 @@ final class HandedOffAppendTest {
         cluster.withDisk(1, disk).start(1, 2, 3);
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()))) {
             NewTopic orders = new NewTopic("orders", Map.of(0, REPLICAS, 1, REPLICAS, 2, REPLICAS));
-            admin.createTopics(List.of(orders.configs(Map.of("segment.bytes", "1048576"))))
+            admin.createTopics(List.of(orders.configs(Map.of("segment.bytes", "1048576", "flush.policy", "os"))))
                     .all()
                     .get();
         }

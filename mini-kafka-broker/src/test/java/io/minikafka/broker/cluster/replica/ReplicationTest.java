@@ -381,7 +381,7 @@ final class ReplicationTest {
 
             assertThat(client.produce(Produce.ACKS_ALL, 200, "b").error.orElseThrow().code)
                     .isEqualTo(ErrorCode.REQUEST_TIMED_OUT);
-            assertThat(client.produce(1, 200, "c").error).isEmpty();
+            assertThat(client.produce(1, 200, "c").error.orElseThrow().code).isEqualTo(ErrorCode.REQUEST_TIMED_OUT);
             assertThat(client.fetch(0).offsets.highWatermark).isEqualTo(1);
             assertThat(client.fetch(1).size).isZero(); // consumers do not see it yet
 
