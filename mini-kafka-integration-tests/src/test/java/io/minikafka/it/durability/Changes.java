@@ -172,6 +172,10 @@ final class Changes {
                         kafka("OffsetDelete", 0, "{groupId:'readers',topics:[{name:'orders',partitions:[{}]}]}"),
                         has(OFFSETS, "offset:-1"),
                         COMMIT),
+                change(
+                        rpc("deleteOffsets", "{groupId:'readers',partitions:[{" + ORDERS + "}]}"),
+                        has(OFFSETS, "offset:-1"),
+                        COMMIT),
                 change(rpc("deleteGroups", "{groups:['readers']}"), lacks(GROUPS, "readers"), COMMIT),
                 change(kafka("DeleteGroups", 2, "{groupsNames:['readers']}"), lacks(GROUPS, "readers"), COMMIT),
                 change(JOIN, has(READERS, "memberId:ann")),
@@ -268,7 +272,8 @@ final class Changes {
         Effect begun = has(TRANSACTIONS, "(?i)ongoing|abort"); // a start after a power failure may abort it
         Call addOffsets = kafka("AddOffsetsToTxn", 3, "{" + TRANSACTION + ",groupId:'readers'}");
         return List.of(
-                change(kafka("FindCoordinator", 3, "{key:'payments',keyType:1}"), has(TOPICS, "__transaction_state")),
+                change(kafka("FindCoordinator", 3, "{key:'payments',keyType:1}"), has(TOPICS, "__transaction_state"))
+                        .needs(CLUSTER),
                 change(INIT, has(TRANSACTIONS, "payments")),
                 change(
                         kafka("InitProducerId", 4, "{transactionalId:'payments',transactionTimeoutMs:60000}"),
