@@ -23,7 +23,7 @@ public final class ConsumerRecords<K, V> implements Iterable<ConsumerRecord<K, V
     private final Map<TopicPartition, List<ConsumerRecord<K, V>>> byPartition;
     private final Map<TopicPartition, OffsetAndMetadata> nextOffsets;
     private final int count;
-    /** How far a loop has come in each partition: the first one that has passed its end, or else the last one. */
+    /** How far the last loop has come in each partition. A partition for which the application has not asked has none. */
     private final Map<TopicPartition, Cursor> cursors = new ConcurrentHashMap<>();
 
     /** For tests. Takes ownership of the map. */
@@ -65,7 +65,7 @@ public final class ConsumerRecords<K, V> implements Iterable<ConsumerRecord<K, V
     /** The records of one partition; may be empty. */
     public List<ConsumerRecord<K, V>> records(TopicPartition partition) {
         List<ConsumerRecord<K, V>> records = byPartition.getOrDefault(partition, List.of());
-        cursors.computeIfPresent(partition, (same, cursor) -> cursor.hasEnded ? cursor : null); // it may read by index
+        markPassed(partition); // it may be read by index
         return new AbstractList<>() {
             @Override
             public ConsumerRecord<K, V> get(int index) {
@@ -88,7 +88,16 @@ public final class ConsumerRecords<K, V> implements Iterable<ConsumerRecord<K, V
     public Iterable<ConsumerRecord<K, V>> records(String topic) {
         List<TopicPartition> ofTopic = new ArrayList<>(byPartition.keySet());
         ofTopic.removeIf(partition -> !partition.topic().equals(topic));
+        ofTopic.stream().filter(partition -> !cursors.containsKey(partition)).forEach(this::markPassed);
         return () -> new Loop(ofTopic);
+    }
+
+    private void markPassed(TopicPartition partition) {
+        if (byPartition.containsKey(partition)) {
+            Cursor passed = new Cursor();
+            passed.hasEnded = true;
+            cursors.put(partition, passed);
+        }
     }
 
     /** The partitions that have records. */
@@ -128,23 +137,24 @@ public final class ConsumerRecords<K, V> implements Iterable<ConsumerRecord<K, V
     List<ConsumerRecord<K, V>> interrupted() {
         List<ConsumerRecord<K, V>> records = new ArrayList<>();
         cursors.forEach((partition, cursor) -> {
-            if (cursor.thread.equals(Thread.currentThread()) && !cursor.hasEnded) {
+            if (cursor.isOfThisThread() && !cursor.hasEnded) {
                 records.add(byPartition.get(partition).get(cursor.reached - 1));
             }
         });
         return records;
     }
 
-    /** The records that no loop has reached, if this thread has left one early. */
+    /** The records that the last loop has not reached, if this thread has begun to read and has stopped early. */
     ConsumerRecords<K, V> unreached(Predicate<TopicPartition> wanted) {
-        if (interrupted().isEmpty()) {
+        if (cursors.values().stream().noneMatch(Cursor::isOfThisThread)) {
             return empty();
         }
         Map<TopicPartition, List<ConsumerRecord<K, V>>> rest = new HashMap<>();
         byPartition.forEach((partition, records) -> {
             Cursor cursor = cursors.get(partition);
             int reached = cursor == null ? 0 : cursor.reached;
-            if (reached < records.size() && wanted.test(partition)) {
+            boolean isOpen = cursor == null || (cursor.isOfThisThread() && !cursor.hasEnded);
+            if (isOpen && reached < records.size() && wanted.test(partition)) {
                 rest.put(partition, records.subList(reached, records.size()));
             }
         });
@@ -161,15 +171,22 @@ public final class ConsumerRecords<K, V> implements Iterable<ConsumerRecord<K, V
         final Thread thread = Thread.currentThread();
         int reached; // written by the loop
         volatile boolean hasEnded; // written by the loop
+
+        boolean isOfThisThread() {
+            return thread.equals(Thread.currentThread());
+        }
     }
 
     private final class Loop implements Iterator<ConsumerRecord<K, V>> {
+        private final Collection<TopicPartition> chosen;
         private final Iterator<TopicPartition> rest;
-        private TopicPartition partition;
+        private TopicPartition partition; // null before the first hasNext
         private List<ConsumerRecord<K, V>> records = List.of();
         private Cursor cursor = new Cursor();
+        private boolean hasBegun;
 
         Loop(Collection<TopicPartition> chosen) {
+            this.chosen = chosen;
             this.rest = chosen.iterator();
         }
 
@@ -178,6 +195,7 @@ public final class ConsumerRecords<K, V> implements Iterable<ConsumerRecord<K, V
             while (cursor.reached == records.size()) {
                 cursor.hasEnded = true;
                 if (!rest.hasNext()) {
+                    chosen.forEach(ConsumerRecords.this::markPassed); // an inner loop may have replaced its cursors
                     return false;
                 }
                 partition = rest.next();
@@ -187,13 +205,18 @@ public final class ConsumerRecords<K, V> implements Iterable<ConsumerRecord<K, V
             return true;
         }
 
+        /** An earlier loop may only have checked the records, so a new one replaces it. {@code iterator().next()} does not. */
         @Override
         public ConsumerRecord<K, V> next() {
+            if (!hasBegun && partition != null) {
+                chosen.forEach(cursors::remove);
+            }
+            hasBegun = true;
             if (!hasNext()) {
                 throw new NoSuchElementException("there are no more records");
             }
             if (cursor.reached++ == 0) {
-                cursors.merge(partition, cursor, (earlier, own) -> earlier.hasEnded ? earlier : own);
+                cursors.putIfAbsent(partition, cursor);
             }
             return records.get(cursor.reached - 1);
         }

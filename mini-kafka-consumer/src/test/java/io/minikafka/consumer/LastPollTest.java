@@ -25,14 +25,19 @@ final class LastPollTest extends ConsumerTestBase {
         LOOP_OF_ANOTHER_TOPIC(4, 8, (consumer, records) -> loop(records.records("bills"), 4)),
         FAILURE_AT_THE_SECOND_RECORD(4, 6, (consumer, records) -> loop(records, 1)),
         FAILURE_AT_THE_LAST_RECORD(4, 8, (consumer, records) -> loop(records, 3)),
-        FAILURE_IN_A_SECOND_LOOP(4, 8, (consumer, records) -> {
+        FAILURE_IN_A_SECOND_LOOP(4, 6, (consumer, records) -> {
             loop(records, 4);
             loop(records, 1);
         }),
-        LIST_AFTER_A_LOOP(4, 8, (consumer, records) -> {
+        LIST_AFTER_A_LOOP(4, 6, (consumer, records) -> {
             loop(records, 4);
             loop(records.records(partition(0)), 1);
         }),
+        LOOK_AT_THE_FIRST_AFTER_A_LOOP(4, 8, (consumer, records) -> {
+            loop(records, 4);
+            assertThat(records.iterator().next().offset()).isEqualTo(4);
+        }),
+        SEARCH_INSIDE_A_LOOP(4, 8, (consumer, records) -> records.forEach(record -> loop(records, 1))),
         STREAM(
                 4,
                 8,
@@ -170,6 +175,27 @@ final class LastPollTest extends ConsumerTestBase {
         }
 
         assertThat(reached).containsExactlyInAnyOrderElementsOf(expected);
+    }
+
+    @Test
+    void aLoopOverThePartitionsThatEndsEarlyLosesNoOtherPartition() {
+        broker.topic("orders", 2);
+        broker.appendNumbers("orders", 0, 0, 1);
+        broker.appendNumbers("orders", 1, 0, 1);
+        var consumer = member();
+        consumer.subscribe(List.of("orders"));
+        ConsumerRecords<String, String> records = consumer.poll(LONG);
+        for (int end = 1; records.partitions().size() < 2; end++) {
+            broker.appendNumbers("orders", 0, end, end + 1);
+            broker.appendNumbers("orders", 1, end, end + 1);
+            records = consumer.poll(LONG);
+        }
+
+        assertThat(records.records(partition(0)).get(0).partition()).isZero();
+
+        assertThat(consumer.poll(LONG).records(partition(1)))
+                .extracting(ConsumerRecord::offset)
+                .contains(records.firstOffset(partition(1)));
     }
 
     @Test
