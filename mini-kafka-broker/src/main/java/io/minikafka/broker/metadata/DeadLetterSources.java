@@ -50,6 +50,16 @@ public final class DeadLetterSources {
                 .findFirst();
     }
 
+    /** Stores a source that only the name of {@code topic} tells, because the name tells nothing once the source is deleted. */
+    static TopicImage beforeDeletionOf(String source, TopicImage topic, MetadataImage image) {
+        return namedIn(topic, image).equals(Optional.of(source))
+                ? topic.withDeadLetterSources(Stream.concat(topic.deadLetterSources().stream(), Stream.of(source))
+                        .distinct()
+                        .sorted()
+                        .toList())
+                : topic;
+    }
+
     /** By dead-letter topic, its sources and theirs. */
     public static Map<String, Set<String>> all(MetadataImage image) {
         Map<String, Set<String>> all = new HashMap<>();

@@ -263,6 +263,7 @@ public sealed interface MetadataCommand
                 throw BrokerException.ofElement(
                         ErrorCode.INCONSISTENT_TOPIC_ID, "topic " + name + " was deleted and created again");
             }
+            topics.replaceAll((same, topic) -> DeadLetterSources.beforeDeletionOf(name, topic, image));
             return image.with(topics).with(image.groupConfigs().withoutAcceptanceOf(name));
         }
     }

@@ -138,6 +138,22 @@ abstract class DeadLetterScenarios {
         admin("", "configs set dlq.$ errors.deadletterqueue.group.enable=true");
 
         assertHidden("dlq.$", "$");
+        admin("", "topics delete $ --yes");
+        assertHidden("dlq.$", "$");
+    }
+
+    @Test
+    void theDeletionOfTheFirstTopicOfAQueueSharesNothingOfItsSecond() {
+        admin("", "queues create $ $");
+        admin("", "queues create $ $.second");
+        admin("", "topics delete $ --yes");
+        reject("$.second");
+        awaitLetter("admin", "dlq.$");
+
+        admin("", "acls add $ read $");
+        admin("", "acls add $ read dlq.$");
+
+        assertHidden("dlq.$", "$.second");
     }
 
     @Test

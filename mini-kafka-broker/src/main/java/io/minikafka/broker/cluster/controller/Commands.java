@@ -37,22 +37,26 @@ final class Commands {
         } else if (command.name().isEmpty()) {
             draft.setNextProducerId(after.nextProducerId());
             draft.setMirrors(after.mirrors());
-            after.topics().values().stream() // those that a mirror has released
-                    .filter(other -> !other.mirror()
-                            .equals(draft.topics().get(other.name()).mirror()))
-                    .forEach(draft::put);
+            putChangedTopics(after, draft); // those that a mirror has released
         } else if (topic.isPresent()) {
             draft.put(Placement.place(topic.get(), draft));
             leaveOutInactive(command.name(), draft);
             reviewEligible(command.name()::equals, draft);
         } else {
             draft.removeTopic(command.name());
+            putChangedTopics(after, draft); // those with its dead letters
             before.groupConfigs().byGroup().forEach((group, configs) -> {
                 if (!configs.equals(after.groupConfigs().stored(group))) {
                     draft.putConfigs(group, after.groupConfigs());
                 }
             });
         }
+    }
+
+    private static void putChangedTopics(MetadataImage after, Draft draft) {
+        after.topics().values().stream()
+                .filter(topic -> !topic.equals(draft.topics().get(topic.name())))
+                .forEach(draft::put);
     }
 
     /** New partitions may have replicas on brokers that do not run now. */
