@@ -6,7 +6,6 @@ import io.minikafka.cli.terminal.Amount;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.api.AlterScramCredentials;
 import io.minikafka.common.api.CheckAccessChange;
-import io.minikafka.common.api.ConfiguredUser;
 import io.minikafka.common.api.DeleteUser;
 import io.minikafka.common.api.DescribeUsers;
 import io.minikafka.common.config.Secret;
@@ -67,11 +66,12 @@ final class UserPlanner {
         if (wanted.isEmpty() && !plan.prunes(Setup.USERS)) {
             return;
         }
+        wanted.forEach(this::checkPasswordApplies);
         DescribeUsers.Result all = plan.cluster.users();
         Map<String, Setup.User> missing = new TreeMap<>(wanted);
         for (DescribeUsers.User user : all.users) {
             if (missing.remove(user.name) != null) {
-                update(user, wanted.get(user.name), all.configuredUsers);
+                update(user, wanted.get(user.name));
             } else if (isPruned(plan, user)) {
                 delete(user);
             }
@@ -89,6 +89,19 @@ final class UserPlanner {
         if (missing.values().stream().noneMatch(user -> user.admin().orElse(false))) {
             requireAdministrator(all.users.stream().filter(user -> user.admin).toList());
         }
+    }
+
+    private void checkPasswordApplies(String name, Setup.User wanted) {
+        if (wanted.namesPassword() && isListenerUser(name)) {
+            plan.refuse(
+                    wanted.line(),
+                    "user " + name + " is also a listener user, whose password only the broker's settings can change;"
+                            + " remove the user from those settings, or the password from this file");
+        }
+    }
+
+    private boolean isListenerUser(String name) {
+        return plan.cluster.users().configuredUsers.stream().anyMatch(other -> other.name.equals(name));
     }
 
     private void requireAdministrator(List<DescribeUsers.User> admins) {
@@ -121,7 +134,7 @@ final class UserPlanner {
                 isAdmin ? change.withEffects(List.of(name + " gains all access")) : change);
     }
 
-    private void update(DescribeUsers.User user, Setup.User wanted, List<ConfiguredUser> configured) {
+    private void update(DescribeUsers.User user, Setup.User wanted) {
         if (wanted.admin().orElse(user.admin && !plan.options.prune()) != user.admin) {
             plan.problems.add(
                     wanted.line(),
@@ -137,13 +150,7 @@ final class UserPlanner {
             return;
         }
         Secret password = wanted.password().get();
-        if (configured.stream().anyMatch(other -> other.name.equals(user.name))) {
-            plan.refuse(
-                    wanted.line(),
-                    "user " + user.name
-                            + " is also a listener user, whose password only the broker's settings can change;"
-                            + " remove the user from those settings, or the password from this file");
-        } else if (!passwords.matches(user, password)) {
+        if (!isListenerUser(user.name) && !passwords.matches(user, password)) {
             Change change = Change.update(
                             KIND,
                             user.name,
@@ -162,9 +169,8 @@ final class UserPlanner {
                     Problems.NO_LINE,
                     "--prune would delete user " + name + ", who runs this command; add the user to the file");
         }
-        boolean isConfigured = plan.cluster.users().configuredUsers.stream().anyMatch(other -> other.name.equals(name));
         String effect = name
-                + (isConfigured ? " loses the stored password" : " loses all access")
+                + (isListenerUser(name) ? " loses the stored password" : " loses all access")
                 + (user.tokens.isEmpty() ? "" : ", and " + Amount.count(user.tokens.size(), "token"));
         // AclPlanner shows and deletes the ACLs.
         DeleteUser.Request withoutAcls = new DeleteUser.Request(name, true, Optional.empty());

@@ -17,6 +17,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code export} and {@code apply} with users and ACLs. */
 @Timeout(120)
@@ -103,18 +105,19 @@ final class ApplyAccessTest {
         ok(as("admin", file, "apply", "-", "--dry-run"));
     }
 
-    @Test
-    void aPasswordThatTheSettingsOfAListenerOverrideIsRefused() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"ann", "newcomer"})
+    void aPasswordThatTheSettingsOfAListenerOverrideIsRefused(String user) throws IOException {
         broker.close();
         start(
                 "listeners=SASL_PLAINTEXT://127.0.0.1:0",
                 "inter.broker.listener.name=SASL_PLAINTEXT",
-                "listener.name.sasl_plaintext.user.ann=" + PASSWORD);
+                "listener.name.sasl_plaintext.user." + user + "=" + PASSWORD);
         Files.writeString(secret, "a password after the leak");
 
-        Ran ran = as("admin", file, "apply", "-", "--yes");
+        Ran ran = as("admin", file.replace("ann", user), "apply", "-", "--yes");
 
-        assertThat(ran.err()).contains(":2: user ann is also a listener user");
+        assertThat(ran.err()).contains(":2: user " + user + " is also a listener user");
         assertThat(ran.status()).isEqualTo(2);
     }
 
