@@ -497,7 +497,7 @@ final class JournalTest {
         logs.filled().loseUnsyncedWrites();
         Path file = logs.journalFiles().get(0);
         byte[] bytes = Files.readAllBytes(file);
-        int block = (int) framesEnd(file) / 512 * 512;
+        int block = framesEnd(file) / 512 * 512;
         Arrays.fill(bytes, block, block + 512, (byte) 0x5a);
         Files.write(file, bytes);
 
