@@ -458,6 +458,30 @@ final class JournalTest {
         assertThat(logs.read(B)).containsOnlyKeys(0L);
     }
 
+    @Test
+    void aReplayThatFindsTheDiskFullEndsTheStartAndCanBeRepeated() {
+        logs.filled().loseUnsyncedWrites();
+        logs.disk.shrinkTo(500);
+
+        assertThatThrownBy(logs::open).hasMessageContainingAll("replaying the journal", "No space left", "Free some");
+        logs.close();
+        logs.disk.makeRoom();
+        logs.open();
+
+        logs.assertNothingLost();
+    }
+
+    /** The previous release does not write meta.json again if that has a journal already. */
+    @Test
+    void theJournalOfARollbackBetweenTwoCrashesIsReplayed() {
+        logs.filled().folder.setJournal(List.of(0L));
+        logs.loseUnsyncedWrites();
+
+        logs.open();
+
+        logs.assertNothingLost();
+    }
+
     /** The positions are in each field of the first frame's header, in an entry, and in the second frame. */
     @ParameterizedTest
     @ValueSource(ints = {0, 8, 12, 16, 19, 22, 100, 900})

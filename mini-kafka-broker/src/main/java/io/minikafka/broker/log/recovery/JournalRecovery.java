@@ -4,6 +4,7 @@ import io.minikafka.broker.log.journal.JournalFile;
 import io.minikafka.broker.log.segment.LogErrors;
 import io.minikafka.broker.log.sync.FlushProgress;
 import io.minikafka.broker.storage.DataFolder;
+import io.minikafka.broker.storage.DiskUse;
 import io.minikafka.broker.storage.Leftovers;
 import io.minikafka.broker.storage.RecoveryPoints;
 import io.minikafka.common.TopicPartition;
@@ -43,6 +44,9 @@ public final class JournalRecovery {
                     .filter(file -> !data.hasJournalFile(file.id()))
                     .map(JournalFile::path)
                     .toList();
+            if (data.hasJournal() && (!data.isCopy() || leftovers.size() == found.size())) {
+                leftovers = List.of(); // after a rollback, the previous release begins files without naming them
+            }
             Leftovers.setAside(data.files(), data.path(), leftovers, "meta.json does not name them as the journal");
             if (data.hasJournal() || found.size() > leftovers.size()) {
                 JournalReplay.Result result = new JournalReplay(data, partitions.get(), clock.millis()).run();
@@ -50,12 +54,25 @@ public final class JournalRecovery {
                 synced.addAll(result.synced());
                 syncedOffsets.putAll(result.syncedOffsets());
                 keepsFiles = !failures.isEmpty();
+                if (keepsFiles) {
+                    requireRoom();
+                }
             }
             if (data.mayHaveLeftovers()) {
                 setAsideSegments(partitions.get());
             }
         } catch (IOException e) {
             throw LogErrors.storageError("replaying the journal in " + data.path(), e);
+        }
+    }
+
+    /** Only a start replays, so a broker that went on would keep the logs out of service after space is freed. */
+    private void requireRoom() throws IOException {
+        try {
+            data.files().requireRoom(DiskUse.COMPACTION_OF_STATE, 1); // may take all of the headroom
+        } catch (IOException e) {
+            throw new IOException(
+                    e.getMessage() + ". Free some disk space, and start the broker again; no record is lost", e);
         }
     }
 

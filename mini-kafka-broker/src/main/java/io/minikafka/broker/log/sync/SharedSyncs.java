@@ -97,10 +97,7 @@ public final class SharedSyncs {
                 FileSupply.end(data);
             }
         } catch (IOException | BrokerException e) {
-            LOG.warn(
-                    "{} still counts as having a journal, so the previous release would refuse it: {}",
-                    data.path(),
-                    e.toString());
+            LOG.warn("{} still counts as having a journal: {}", data.path(), e.toString());
         }
         return isEmpty;
     }
