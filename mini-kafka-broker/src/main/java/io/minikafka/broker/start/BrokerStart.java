@@ -139,7 +139,7 @@ public final class BrokerStart {
         DataFolder folder = DataFolder.open(config.dataDir(), config.brokerId(), watched);
         context.teardown.onClose("data folder", folder);
         LogsStart logs = new LogsStart(context, folder);
-        context.teardown.onClose("clean-shutdown mark", () -> restoreCleanMark(folder));
+        context.teardown.onClose("clean-shutdown mark", () -> finishCleanMark(folder));
         EventExecutor metadataThread =
                 context.threads.watch("metadata thread", context.threads.start("mini-kafka-metadata"));
         if (config.cluster().isPresent()) {
@@ -223,10 +223,11 @@ public final class BrokerStart {
     }
 
     /** Opening the folder has removed the mark, which is still right if the start fails before it opens a log. */
-    private void restoreCleanMark(DataFolder folder) throws IOException {
+    private void finishCleanMark(DataFolder folder) throws IOException {
         if (!hasOpenedLogs && folder.stoppedCleanly()) {
             folder.markClean();
         }
+        folder.listFiles(); // only now, because the metadata log closes after the other logs
     }
 
     /** Opens the port first, so that brokers that start together find each other. */

@@ -39,6 +39,7 @@ public final class DataFolder implements AutoCloseable {
     private volatile FolderMeta meta; // written with metaLock
     private final FolderState found;
     private volatile boolean areLostWritesKnown;
+    private volatile boolean areLeftoversGone;
     private volatile FolderOrigin origin; // written by the thread that starts the broker
 
     private DataFolder(
@@ -337,10 +338,13 @@ public final class DataFolder implements AutoCloseable {
         return found.mayHaveLeftovers();
     }
 
-    /** The next start need not take the folder for a copy. */
+    /** The next start need not take the folder for a copy. An unclean one remains a copy until its {@link #lostWritesAreKnown}. */
     public void leftoversAreGone() throws IOException {
-        found.generation().set(true);
-        files.syncFolder(path);
+        areLeftoversGone = true;
+        if (!isUncleanCopy()) {
+            found.generation().set(true);
+            files.syncFolder(path);
+        }
     }
 
     /** Call it before the folder of a log is removed. Another log may then get the same file names. */
@@ -358,6 +362,9 @@ public final class DataFolder implements AutoCloseable {
      * them.
      */
     public void lostWritesAreKnown() {
+        if (isUncleanCopy() && areLeftoversGone) {
+            found.generation().set(true); // if a power cut undoes this, the next start only checks the copy again
+        }
         if (lostLastWrites()) {
             lock.noteBoot();
         }
@@ -365,12 +372,19 @@ public final class DataFolder implements AutoCloseable {
     }
 
     /**
-     * Writes the clean-shutdown mark: the next start can trust the logs. This is the last write of a clean stop. It is left out while the
+     * Writes the clean-shutdown mark: the next start can trust the logs. It is left out while the
      * next start still has to tell somebody of {@link #lostLastWrites}.
      */
     public void markClean() throws IOException {
         if (areLostWritesKnown || !lostLastWrites()) {
             found.markClean(path, files);
+        }
+    }
+
+    /** Lists the files in the clean-shutdown mark, if there is one and none of them can be a leftover. No file may change afterwards. */
+    public void listFiles() {
+        if (areLeftoversGone || !mayHaveLeftovers()) {
+            FolderState.listFiles(path, files);
         }
     }
 

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
  * How a start has found a data folder: where its last broker left it or as a copy, and after a clean stop or not.
  *
  * @param isCopy whether another program has put files there since a broker last checked them
- * @param mayHaveLeftovers the same without an inventory, or only releases that do not look for leftovers have used the folder
+ * @param mayHaveLeftovers whether it is a copy without an inventory, or only earlier releases have used it
  */
 record FolderState(boolean stoppedCleanly, boolean isCopy, boolean mayHaveLeftovers, Generation generation) {
     static final String CLEAN_MARK = "clean-shutdown";
@@ -29,8 +29,9 @@ record FolderState(boolean stoppedCleanly, boolean isCopy, boolean mayHaveLeftov
     static FolderState find(Path path, FileSystem files, FolderMeta meta, boolean isNew, boolean isInPlace)
             throws IOException {
         List<Path> marks = Generation.marksIn(files.list(path));
-        boolean isCopy = !isNew && !(marks.isEmpty() ? isInPlace : Generation.areInPlace(marks));
         boolean isClean = files.exists(path.resolve(CLEAN_MARK));
+        boolean isMixed = isClean && marks.size() > 1; // on Windows, a copied mark can seem to be in place
+        boolean isCopy = !isNew && (isMixed || !(marks.isEmpty() ? isInPlace : Generation.areInPlace(marks)));
         boolean isListed = false;
         if (isCopy && isClean) {
             byte[] rows = files.read(path.resolve(CLEAN_MARK)); // empty from an earlier release, or a full disk
@@ -86,18 +87,20 @@ record FolderState(boolean stoppedCleanly, boolean isCopy, boolean mayHaveLeftov
                         + "; deleted records may then return");
     }
 
-    /** Writes the mark of a clean stop. It stays empty if the files cannot be listed, or the disk has no room for the list. */
     void markClean(Path path, FileSystem files) throws IOException {
         generation.renew();
+        files.replace(path.resolve(CLEAN_MARK), new byte[0]);
+    }
+
+    /** The mark of a clean stop stays empty if the files cannot be listed, or the disk has no room for the list. */
+    static void listFiles(Path path, FileSystem files) {
+        Path mark = path.resolve(CLEAN_MARK);
         try {
-            byte[] rows = CheckpointText.of(Inventory.of(path, files).rows());
-            files.freeRoom(() -> files.replace(path.resolve(CLEAN_MARK), rows));
+            if (files.exists(mark)) {
+                files.replace(mark, CheckpointText.of(Inventory.of(path, files).rows()));
+            }
         } catch (IOException e) {
-            LOG.info(
-                    "{} does not list the files, so copy them only into an empty directory: {}",
-                    CLEAN_MARK,
-                    e.toString());
-            files.replace(path.resolve(CLEAN_MARK), new byte[0]);
+            LOG.info("{} does not list the files, so copy them only into an empty directory: {}", mark, e.toString());
         }
     }
 }

@@ -107,6 +107,7 @@ public final class LeaveCluster {
     private static int finished(DataFolder folder, int status) throws IOException {
         if (folder.stoppedCleanly()) {
             folder.markClean();
+            folder.listFiles();
         }
         UserPrincipal owner = Files.getOwner(folder.path());
         for (Path file : folder.files().list(folder.path())) {

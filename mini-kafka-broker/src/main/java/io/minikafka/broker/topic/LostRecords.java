@@ -41,9 +41,8 @@ public final class LostRecords {
             }
         }
         try {
-            if (folder
-                    .isUncleanCopy()) { // its logs may have later ids than topics.json, and would take new batches for
-                                        // retries
+            // The logs of a copy may have later ids than topics.json, and would take new batches for retries.
+            if (folder.isUncleanCopy()) {
                 metadata.submit(new ReserveProducerIds(SKIPPED_PRODUCER_IDS)).join();
             }
             if (!epochs.isEmpty()) {

@@ -10,6 +10,8 @@ import static org.awaitility.Awaitility.await;
 import io.minikafka.broker.Broker;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.FileSystem;
+import io.minikafka.broker.tool.ExitStatus;
+import io.minikafka.broker.tool.LeaveCluster;
 import io.minikafka.common.serialization.StringSerializer;
 import io.minikafka.doubles.RawClient;
 import io.minikafka.it.TestBroker;
@@ -17,6 +19,8 @@ import io.minikafka.it.copies.MixedWork.Entry;
 import io.minikafka.producer.MiniKafkaProducer;
 import io.minikafka.producer.ProducerRecord;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -281,12 +285,74 @@ final class LeftoversTest {
         send(TestBroker.addressOf(broker), "first");
         Directories.copy(source, copy);
         Files.copy(early, copy.resolve("topics.json"), StandardCopyOption.REPLACE_EXISTING);
+        String usedPort = "port=" + broker.address().getPort(); // ends a start after the replay
+        assertThatThrownBy(() -> TestBroker.start(copy, usedPort).close()).hasMessageContaining("in use");
 
         try (StartedCopy started = new StartedCopy(copy)) {
             send(started.address(), "second");
 
             assertThat(started.read("t").values()).extracting(Entry::value).containsExactly("first", "second");
         }
+    }
+
+    @Test
+    void aCopyOfARollbackKeepsTheJournalThatThePreviousReleaseHasBegun() throws Exception {
+        restartWithoutCheckpoints();
+        createTopic(client, "t", 1);
+        produce("k", "v");
+        Directories.copy(source, copy);
+        Files.write(copy.resolve("t-0/00000000000000000000.log"), new byte[0]);
+        Path meta = copy.resolve("meta.json");
+        Files.writeString(meta, Files.readString(meta).replaceAll("\\[.*]", "[\"00\"]"));
+
+        try (StartedCopy started = new StartedCopy(copy)) {
+            assertThat(started.read("t")).hasSize(1);
+        }
+    }
+
+    @Test
+    void aToolDoesNotListLeftoversAsTheState() throws Exception {
+        createTopic(client, "t", 1, SMALL);
+        for (int i = 0; i < 4; i++) {
+            produce("old", LARGE);
+        }
+        Directories.copy(source, copy);
+        client.call("deleteTopics", "{topics:['t']}");
+        createTopic(client, "t", 1, SMALL);
+        produce("new", "1");
+        lastPass(LastPass.STOPPED_PREVIOUS_RELEASE);
+
+        PrintStream ignored = new PrintStream(OutputStream.nullOutputStream());
+        String[] options = {"--broker-id", "1", "--data-dir", copy.toString()};
+        assertThat(LeaveCluster.run(options, ignored, ignored, () -> null))
+                .isEqualTo(ExitStatus.FAILED); // it is in no cluster
+
+        try (StartedCopy started = new StartedCopy(copy)) {
+            assertThat(started.read("t").values()).containsExactly(new Entry("new", "1"));
+        }
+    }
+
+    /** Hard links stand for a tool that keeps the times of creation on Windows. */
+    @Test
+    void twoMarkersThatSeemToBeInPlaceExposeACopy() throws Exception {
+        createTopic(client, "deleted", 1);
+        Directories.copy(source, copy);
+        deleteAll(copy, "generation.");
+        linkMarker();
+        client.call("deleteTopics", "{topics:['deleted']}");
+        stop();
+        Directories.copy(source, copy);
+        Files.delete(copy.resolve(names(source, "generation.").getFirst()));
+        linkMarker();
+
+        new StartedCopy(copy).close();
+
+        assertThat(copy.resolve("leftovers/deleted-0")).isDirectory();
+    }
+
+    private void linkMarker() throws IOException {
+        Path marker = names(source, "generation.").getFirst();
+        Files.createLink(copy.resolve(marker), source.resolve(marker));
     }
 
     private static void send(String address, String value) throws Exception {

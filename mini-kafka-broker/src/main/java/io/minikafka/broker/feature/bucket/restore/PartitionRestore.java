@@ -60,6 +60,7 @@ final class PartitionRestore {
             } finally {
                 if (isUnchanged && folder.stoppedCleanly()) {
                     folder.markClean(); // opening the directory has removed the mark
+                    folder.listFiles();
                 }
             }
         }
