@@ -225,7 +225,7 @@ final class Draft {
         changedPartitions.put(id, change.build());
     }
 
-    /** Takes a broker out of all ISRs, and returns out of how many. */
+    /** Takes a broker out of all ISRs. */
     void leaveIsrs(int broker) {
         List<TopicPartition> inSync = inSync(broker);
         inSync.forEach(id -> change(id, partition -> partition.removeFromIsr(broker)));
