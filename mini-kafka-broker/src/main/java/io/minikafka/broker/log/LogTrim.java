@@ -158,9 +158,11 @@ final class LogTrim {
     /** Applies the size limit inside an oversized segment, and closes that, so that the cleaner can give back its space. */
     void cutOversized(RetentionConfig config, long limit) {
         try {
-            long start =
+            LogView view = log.view();
+            long cut =
                     Math.min(surplusBefore(config), Math.min(limit, log.damage().cleanupLimit()));
-            if (start > log.logStartOffset()) {
+            long start = Math.max(cut, view.logStartOffset()); // the leader, or a request, may have cut it first
+            if (start > view.segment(0).baseOffset() && log.config().isOversized(view.bytesOf(0))) {
                 moveStart(start, active -> log.config().isOversized(active.sizeInBytes()));
             }
         } catch (IOException e) {

@@ -75,6 +75,24 @@ final class SizeLimitTest extends BrokerTestBase {
         assertThat(log().has("loss")).isFalse();
     }
 
+    /** A follower is in this state if its leader has applied the limit first. */
+    @Test
+    void aLimitAlsoFreesTheDiskIfTheLogStartHasMovedAlready() throws Exception {
+        start(SETTINGS);
+        client = connect();
+        createTopic(client, "jobs", 1);
+        write(15);
+        long start = committed.lastKey();
+        client.call("deleteRecords", "{partitions:[{topic:'jobs',partition:0,offset:" + start + "}]}")
+                .result();
+
+        client.call("alterConfigs", "{topics:[{name:'jobs',set:{'retention.bytes':'" + LIMIT + "'}}]}")
+                .result();
+
+        await().atMost(QueueCalls.LIMIT).until(() -> log().get("sizeBytes").asLong() < LIMIT);
+        assertThat(readCommitted()).containsExactly(committed.get(start));
+    }
+
     /** Writes transactions of 1.5 MiB, so that the limit falls into one. Every second one is aborted. */
     private void write(int mebibytes) throws Exception {
         Map<String, Object> settings = Map.of("bootstrap.servers", servers(), "transactional.id", "writer");
