@@ -344,7 +344,7 @@ final class ClusterStart {
     }
 
     HoldFinder.Coordinators positions(GroupPositions own) {
-        return new ClusterPositions(context.brokerId(), own, mode.newPeers());
+        return new ClusterPositions(leaders(), own, mode.newPeers());
     }
 
     LeaderLag lag() {

@@ -8,6 +8,7 @@ import io.minikafka.broker.Broker;
 import io.minikafka.broker.request.Exchange;
 import io.minikafka.broker.request.RequestHook;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.ListGroups;
 import io.minikafka.common.api.ListPositions;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -188,7 +189,7 @@ final class HoldsTest {
     @Test
     void retentionGoesOnBesideACoordinatorOfThePreviousRelease() throws IOException {
         cluster = new QueueCluster(folder, Map.of("log.retention.check.interval.ms", "50"));
-        IntStream.rangeClosed(1, 3).forEach(id -> cluster.brokers.withHook(id, new WithoutListPositions()));
+        IntStream.rangeClosed(1, 3).forEach(id -> cluster.brokers.withHook(id, new PreviousRelease(true)));
         cluster.start();
         brokers = List.of(cluster.brokers.broker(cluster.leader));
         TestQueue events = topic("events", "'retention.ms':'60000'");
@@ -201,11 +202,32 @@ final class HoldsTest {
         eventually(() -> assertThat(heldBy(dead)).containsExactly("deadJob dead"));
     }
 
-    private record WithoutListPositions() implements RequestHook {
+    @Test
+    void aQueueHoldsItsJobsAlthoughThePreviousReleaseDoesNotListIt() throws IOException {
+        cluster = new QueueCluster(folder, Map.of("log.retention.check.interval.ms", "50"));
+        IntStream.rangeClosed(1, 3).forEach(id -> cluster.brokers.withHook(id, new PreviousRelease(false)));
+        cluster.start();
+        brokers = List.of(cluster.brokers.broker(cluster.leader));
+        TestQueue queue = topic("jobs", "'retention.ms':'-1'");
+        eventually(() -> queue.call("createQueue", "{groupId:'$',topic:'$',configs:{'share.delay.enable':'true'}}"));
+        produce(queue, 12, 11);
+
+        queue.call("alterConfigs", "{topics:[{name:'$',unset:['retention.ms']}]}");
+        awaitMetadata();
+
+        eventually(() -> assertThat(heldBy(queue)).containsExactly("queue jobs"));
+        assertThat(startsAfterDeletion(queue)).containsOnly(0L);
+    }
+
+    /** @param listsGroups false for a broker that has not yet learned that it coordinates them, or has just handed them over */
+    private record PreviousRelease(boolean listsGroups) implements RequestHook {
         @Override
+        @SuppressWarnings("unchecked") // the result belongs to the request
         public <R> void serve(String clientId, Object request, Exchange<R> exchange, Consumer<Exchange<R>> handler) {
             if (request instanceof ListPositions.Request) {
                 exchange.fail(new BrokerException(ErrorCode.METHOD_NOT_FOUND, "there is no method listPositions"));
+            } else if (request instanceof ListGroups.Request && !listsGroups) {
+                exchange.reply((R) new ListGroups.Result(List.of()));
             } else {
                 handler.accept(exchange);
             }
