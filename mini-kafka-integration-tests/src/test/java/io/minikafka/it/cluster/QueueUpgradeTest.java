@@ -78,6 +78,22 @@ final class QueueUpgradeTest {
         }
     }
 
+    @Test
+    void anUpgradedLeaderLearnsFromOldCoordinatorsWhatHoldsItsRecords(@TempDir Path folder) throws Exception {
+        try (ProcessCluster cluster = Operator.newCluster(folder)) {
+            cluster.start(old, 1, 2, 3);
+            ok(cluster, 1, "queues create mailers mails -p 1 -r 1");
+            cluster.start(BrokerProcess.classPathAndMain(), 4);
+            ok(cluster, 4, "cluster move mails-0 --to 4");
+            CliTestBase.ok(run(cluster, 4, "produce mails", "job\n"));
+
+            eventually()
+                    .untilAsserted(() ->
+                            assertThat(ok(cluster, 4, "topics describe mails")).contains("queue mailers"));
+            assertThat(ok(cluster, 1, "topics describe mails")).contains("mails: 1 partition");
+        }
+    }
+
     private static void awaitCounts(ProcessCluster cluster, int ready, int pending) {
         eventually()
                 .untilAsserted(() -> assertThat(ok(cluster, 2, "queues list"))
