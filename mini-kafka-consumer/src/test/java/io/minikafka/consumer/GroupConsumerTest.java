@@ -118,6 +118,7 @@ final class GroupConsumerTest extends GroupTestBase {
         second.subscribe(List.of("orders"));
         second.poll(SHORT);
         await().until(() -> heartbeats().stream()
+                        .dropWhile(beat -> !beat.memberId.equals(second.memberId()))
                         .filter(beat -> beat.memberId.equals(first.memberId()))
                         .count()
                 >= 2);
