@@ -23,14 +23,15 @@ record FolderState(boolean stoppedCleanly, boolean isCopy, boolean mayHaveLeftov
     /**
      * Reduces the copy of a stopped broker to the files of its {@link Inventory}.
      *
-     * @param isInPlace what {@link FolderOrigin} says, for a folder without a {@link Generation}
+     * @param isInPlace what {@link FolderOrigin} says, for the files of a release without a {@link Generation}
      * @throws BrokerException KAFKA_STORAGE_ERROR if the folder mixes two generations, and nothing tells their files apart
      */
     static FolderState find(Path path, FileSystem files, FolderMeta meta, boolean isNew, boolean isInPlace)
             throws IOException {
         List<Path> marks = Generation.marksIn(files.list(path));
         boolean isClean = files.exists(path.resolve(CLEAN_MARK));
-        boolean isMixed = isClean && marks.size() > 1; // on Windows, a copied mark can seem to be in place
+        // On Windows, a copied mark can seem to be in place. The copy of an earlier release brings no mark and no list.
+        boolean isMixed = isClean && (marks.size() > 1 || (!isInPlace && files.size(path.resolve(CLEAN_MARK)) == 0));
         boolean isCopy = !isNew && (isMixed || !(marks.isEmpty() ? isInPlace : Generation.areInPlace(marks)));
         boolean isListed = false;
         if (isCopy && isClean) {

@@ -206,6 +206,22 @@ final class LeftoversTest {
     }
 
     @Test
+    void aBackupFromBeforeTheUpgradeThatIsCopiedOntoItsOriginalIsTheState() throws Exception {
+        createTopic(client, "t", 1, SMALL);
+        produce("k", LARGE);
+        lastPass(LastPass.STOPPED_PREVIOUS_RELEASE);
+        start("20");
+        produce("later", LARGE);
+        stop();
+
+        Directories.copy(copy, source);
+
+        try (StartedCopy started = new StartedCopy(source)) {
+            assertThat(started.read("t").values()).extracting(Entry::key).containsExactly("k");
+        }
+    }
+
+    @Test
     void aRunningCopyOntoAStoppedOneIsRefusedUntilTheSourceIsCopiedStopped() throws Exception {
         createTopic(client, "t", 1);
         stop();
