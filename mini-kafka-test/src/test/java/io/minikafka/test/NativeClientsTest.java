@@ -279,6 +279,8 @@ final class NativeClientsTest {
         while (records.isEmpty()) {
             records = worker.poll(POLL);
         }
-        return records.iterator().next();
+        List<ConsumerRecord<String, String>> all = new ArrayList<>();
+        records.forEach(all::add); // the next poll accepts them only after a complete loop
+        return all.get(0);
     }
 }

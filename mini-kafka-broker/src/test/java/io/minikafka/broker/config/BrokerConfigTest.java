@@ -371,14 +371,15 @@ final class BrokerConfigTest {
         assertThat(config.defaultPartitions()).isEqualTo(4);
         assertThat(config.topicNames().toString()).isEqualTo("<team>.<type> in snake_case");
         assertThat(defaults(config).toString())
-                .isEqualTo(
-                        "TopicConfig[log=LogConfig[segmentBytes=4096, segmentMs=8, indexIntervalBytes=16, "
-                                + "segmentIndexBytes=1024, timestampType=LOG_APPEND_TIME, "
-                                + "retention=RetentionConfig[retentionMs=19, retentionBytes=20], "
-                                + "compaction=Optional[CompactionConfig[deleteRetentionMs=23, minDirtyRatio=0.25, minLagMs=24, "
-                                + "maxLagMs=26]], flush=FlushConfig[policy=INTERVAL, intervalMs=21, messages=22], diskUse=RECORDS], "
-                                + "maxMessageBytes=1000, compression=TopicCompression[type=Optional[LZ4], level=8], "
-                                + "timestamps=TimestampBounds[beforeMaxMs=17, afterMaxMs=18], validation=Optional.empty, localRetention=Optional.empty]");
+                .isEqualTo("TopicConfig[log=LogConfig[segmentBytes=4096, segmentMs=8, indexIntervalBytes=16, "
+                        + "segmentIndexBytes=1024, timestampType=LOG_APPEND_TIME, "
+                        + "retention=RetentionConfig[retentionMs=19, retentionBytes=20], "
+                        + "compaction=Optional[CompactionConfig[deleteRetentionMs=23, minDirtyRatio=0.25, minLagMs=24, "
+                        + "maxLagMs=26]], flush=FlushConfig[policy=INTERVAL, intervalMs=21, messages=22], diskUse=RECORDS], "
+                        + "maxMessageBytes=1000, compression=TopicCompression[type=Optional[LZ4], level=8], "
+                        + "timestamps=TimestampBounds[beforeMaxMs=17, afterMaxMs=18], validation=Optional.empty, localRetention=Optional.empty, "
+                        + "queues=QueueRetention[consumedBy=[], own=RetentionConfig[retentionMs=-1, retentionBytes=-1], "
+                        + "unread=RetentionConfig[retentionMs=19, retentionBytes=20]]]");
         assertThat(config.retentionCheckInterval()).isEqualTo(Duration.ofMillis(27));
         assertThat(config.logCheck()).isEqualTo(new CheckConfig(32, 1033));
         assertThat(config.cleaner().toString())

@@ -41,8 +41,8 @@ final class DirectoryRestore {
 
     /** What a refused start leaves, and what a new volume has. A hidden name that ends in a number may be a partition. */
     private static final Pattern NO_DATA =
-            Pattern.compile("\\.(?!.*-\\d+$).*|lost\\+found|disk-reserve|tls|origin\\.mark|" + "(meta\\.json|origin|"
-                    + BucketFeature.RESTORE_MARKER + ")(\\.tmp)?");
+            Pattern.compile("\\.(?!.*-\\d+$).*|lost\\+found|disk-reserve|tls|origin\\.mark|generation\\..*|"
+                    + "(meta\\.json|origin|" + BucketFeature.RESTORE_MARKER + ")(\\.tmp)?");
 
     private final RestoreOptions options;
     private final BrokerConfig config;

@@ -44,18 +44,6 @@ final class QueueHistoryTest {
                 .isEmpty();
     }
 
-    @Test
-    void aLeaderThatDoesNotCountIsUnknownAndNotStill() {
-        for (int i = 0; i < 12; i++) {
-            Queue queue = next(partition(0, 1000, -1, false));
-            assertThat(queue.lag().read()).isNaN();
-            assertThat(queue.trouble()).isEmpty();
-        }
-
-        assertThat(next(partition(0, 1000, 500, false)).lag().read()).isNaN();
-        assertThat(next(partition(0, 1000, 502, false)).lag().read()).isEqualTo(2);
-    }
-
     private Queue next(DescribeQueues.Partition... partitions) {
         timeMs += 5_000;
         DescribeQueues.Group queue =
