@@ -24,7 +24,8 @@ record FolderState(boolean stoppedCleanly, boolean isCopy, boolean mayHaveLeftov
      * Reduces the copy of a stopped broker to the files of its {@link Inventory}.
      *
      * @param isInPlace what {@link FolderOrigin} says, for the files of a release without a {@link Generation}
-     * @throws BrokerException KAFKA_STORAGE_ERROR if the folder mixes two generations, and nothing tells their files apart
+     * @throws BrokerException KAFKA_STORAGE_ERROR if the folder mixes two generations, and nothing tells their files apart, or if
+     *     the copy lacks records
      */
     static FolderState find(Path path, FileSystem files, FolderMeta meta, boolean isNew, boolean isInPlace)
             throws IOException {
@@ -36,7 +37,7 @@ record FolderState(boolean stoppedCleanly, boolean isCopy, boolean mayHaveLeftov
         boolean isListed = false;
         if (isCopy && isClean) {
             byte[] rows = files.read(path.resolve(CLEAN_MARK)); // empty from an earlier release, or a full disk
-            isListed = rows.length > 0 && restoreInventory(path, files, rows);
+            isListed = rows.length > 0 && restoreInventory(path, files, rows, marks.size() == 1 && !meta.hasJournal());
             isClean = rows.length > 0 ? isListed : !meta.hasJournal();
             marks = Generation.marksIn(files.list(path));
         }
@@ -59,7 +60,8 @@ record FolderState(boolean stoppedCleanly, boolean isCopy, boolean mayHaveLeftov
     }
 
     /** Returns false if the mark of the clean stop does not describe these files, so that it may be a leftover itself. */
-    private static boolean restoreInventory(Path path, FileSystem files, byte[] content) throws IOException {
+    private static boolean restoreInventory(Path path, FileSystem files, byte[] content, boolean isOfOneState)
+            throws IOException {
         List<String> stored;
         try {
             stored = CheckpointText.lines(content);
@@ -68,6 +70,11 @@ record FolderState(boolean stoppedCleanly, boolean isCopy, boolean mayHaveLeftov
             return false;
         }
         Inventory present = Inventory.of(path, files);
+        Optional<String> segment = present.firstMissing(
+                stored.stream().filter(row -> row.contains(".log ")).toList());
+        if (segment.isPresent() && isOfOneState) {
+            throw incomplete(path, segment.get());
+        }
         Optional<String> missing = present.firstMissing(stored);
         if (missing.isPresent()) {
             LOG.warn("{} lists \"{}\", but that file is missing or different", path.resolve(CLEAN_MARK), missing.get());
@@ -75,6 +82,15 @@ record FolderState(boolean stoppedCleanly, boolean isCopy, boolean mayHaveLeftov
         }
         Leftovers.setAside(files, path, present.beyond(stored), "The broker did not have them when it stopped");
         return true;
+    }
+
+    private static BrokerException incomplete(Path path, String row) {
+        return new BrokerException(
+                ErrorCode.KAFKA_STORAGE_ERROR,
+                "data folder " + path
+                        + " is an incomplete copy of a stopped broker: it lacks this segment with this size: " + row
+                        + ". Copy the source again. If the source is lost, delete the file " + CLEAN_MARK
+                        + " to start without the missing records");
     }
 
     private static BrokerException mixed(Path path, List<Path> marks) {

@@ -39,6 +39,7 @@ final class FolderChecks {
                                 folder + " is not writable for you",
                                 "start the broker as the owner of the directory"));
         try {
+            findings.addAll(mixture(folder));
             findings.addAll(strays(folder));
             findings.addAll(filesOfRoot(folder));
             findings.addAll(durability(folder));
@@ -98,6 +99,21 @@ final class FolderChecks {
             return Files.getOwner(file.toPath()).getName().equals("root");
         } catch (IOException | InvalidPathException e) {
             return false; // the broker has just deleted it, or it is none of the broker's
+        }
+    }
+
+    /** Each copy of a broker's directory brings its own mark, and only that of a stopped broker can sort out the others' files. */
+    private static List<Finding> mixture(Path folder) throws IOException {
+        try (Stream<Path> content = Files.list(folder)) {
+            return content.filter(file -> file.getFileName().toString().startsWith("generation."))
+                                    .count()
+                            < 2
+                    ? List.of()
+                    : List.of(
+                            Finding.warn(
+                                    "folder",
+                                    folder + " mixes copies of several states",
+                                    "it starts only if the last copy was of a stopped broker; otherwise copy into an empty directory"));
         }
     }
 

@@ -224,5 +224,10 @@ final class FindingsTest {
         Files.createDirectory(folder.resolve("orders-0.0-stray"));
 
         assertThat(FolderChecks.findings(folder).get(1).found()).endsWith("no partition: orders-0.0-stray");
+
+        Files.createFile(folder.resolve("generation.1.a"));
+        Files.createFile(folder.resolve("generation.2.b"));
+
+        assertThat(FolderChecks.findings(folder).get(1).found()).endsWith("mixes copies of several states");
     }
 }

@@ -239,6 +239,26 @@ final class LeftoversTest {
     }
 
     @Test
+    void anIncompleteCopyOfAStoppedBrokerIsRefusedUntilItsLossIsAccepted() throws Exception {
+        createTopic(client, "t", 1);
+        produce("k", "copied");
+        Path segment = Path.of("t-0", "00000000000000000000.log");
+        byte[] part = Files.readAllBytes(source.resolve(segment));
+        produce("k", "not copied");
+        stop();
+        Directories.copy(source, copy);
+        Files.write(copy.resolve(segment), part);
+
+        assertThatThrownBy(() -> new StartedCopy(copy).close())
+                .hasMessageContainingAll("incomplete copy", "t-0", "Copy the source again");
+
+        Files.delete(copy.resolve("clean-shutdown"));
+        try (StartedCopy started = new StartedCopy(copy)) {
+            assertThat(started.read("t")).hasSize(1);
+        }
+    }
+
+    @Test
     void aJournalThatIsAheadOfItsSegmentsLeavesNoHoleAndReportsTheLostEnd() throws Exception {
         createTopic(client, "t", 1);
         produce("k", "copied");
