@@ -20,7 +20,7 @@ public enum QueueCount {
     DROPPED("dropped"),
     /** Records that were deleted from the log before they were finished. */
     EXPIRED("expired"),
-    /** Records whose delay header could not be read, so that they were delivered at once. */
+    /** Records whose delay header could not be read, so that they are dead. */
     UNREADABLE_DELAYS("unreadableDelays"),
     /** Records that workers have accepted, or that have failed for the last time; -1 if a broker does not count them. */
     PROCESSED("processed");

@@ -83,7 +83,7 @@ public final class QueuesDescribe implements Callable<Integer> {
                                         + "; mini-kafka queues redrive retries them, queues discard gives them up, and queues dead-letters shows them"));
         note(out, group, QueueCount.DROPPED, "died without a dead letter");
         note(out, group, QueueCount.EXPIRED, "expired: deleted before they were finished");
-        note(out, group, QueueCount.UNREADABLE_DELAYS, "came at once, because the delay header could not be read");
+        note(out, group, QueueCount.UNREADABLE_DELAYS, "failed, because the delay header could not be read");
         for (DescribeQueues.Partition one : group.partitions) {
             one.limits.forEach(limit -> out.line(SafeText.of(QueueQuery.openTransaction(one.partition, limit)
                     .orElse(one.partition

@@ -45,7 +45,7 @@ final class QueueMetrics {
         unreadableDelays = meters.counter(
                 "minikafka.queue.unreadable.delays",
                 "",
-                "Records that were not delayed because their delay header is invalid",
+                "Records that failed because their delay header is invalid",
                 "group",
                 "topic");
         atLimit = meters.gauge(
