@@ -158,6 +158,7 @@
                                 <include>io/minikafka/broker/ShiftedClockMain*.class</include>
                                 <include>io/minikafka/broker/metadata/TestMirrors.class</include>
                                 <include>io/minikafka/broker/network/TestListener.class</include>
+                                <include>io/minikafka/broker/storage/Inodes*.class</include>
                                 <include>io/minikafka/broker/simulation/runtime/**</include>
                             </includes>
                             <excludes>

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.minikafka.broker.TestCluster;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.PartitionImage;
+import io.minikafka.broker.storage.Inodes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -102,9 +103,9 @@ final class ClusterPowerCutTest {
                             try (Stream<Path> files = Files.walk(cluster.dataFolder(id))) {
                                 for (Path file : files.filter(file -> !file.endsWith(".lock"))
                                         .toList()) { // it names the boot
-                                    Files.copy(
+                                    Inodes.keep(Files.copy(
                                             file,
-                                            copy.resolve(cluster.dataFolder(id).relativize(file)));
+                                            copy.resolve(cluster.dataFolder(id).relativize(file))));
                                 }
                             }
                             Files.move(copy, folder.resolve("snapshot-" + id));

@@ -194,6 +194,7 @@ final class HoldsTest {
         brokers = List.of(cluster.brokers.broker(cluster.leader));
         TestQueue events = topic("events", "'retention.ms':'60000'");
         TestQueue dead = withDeadSecondJob("dead");
+        dead.awaitDescribed("dead:1"); // that release tells only what the leader has reported
 
         dead.call("alterConfigs", "{topics:[{name:'$',unset:['retention.ms']}]}");
         produce(events, 12, 11);

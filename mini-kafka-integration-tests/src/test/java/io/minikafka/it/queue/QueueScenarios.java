@@ -282,7 +282,7 @@ abstract class QueueScenarios {
     @Test
     void aPlainGroupLeavesAnOrdinaryTopicOfThatNameAlone() throws IOException {
         createPlain("");
-        queue.call("createTopics", "{topics:[{name:'dlq.$'," + here(1) + "}]}");
+        queue.call("createTopics", "{topics:[{name:'dlq.$',configs:{'retention.ms':'60000'}," + here(1) + "}]}");
         queue.produce("bad");
 
         queue.acknowledge("reject", queue.receive(1));

@@ -257,7 +257,10 @@ final class EveryReleaseTest {
     private void keepMachineRunning(int... ids) throws IOException {
         for (int id : ids) {
             String boot = Files.isReadable(BOOT_ID) ? Files.readString(BOOT_ID) : "";
-            Files.writeString(folder.resolve("broker-" + id + "/.lock"), "process 1, broker " + id + "\n" + boot);
+            Path data = folder.resolve("broker-" + id);
+            Files.writeString(data.resolve(".lock"), "process 1, broker " + id + "\n" + boot);
+            Files.deleteIfExists(data.resolve("origin")); // these two would expose the unpacked directory as a copy
+            Files.deleteIfExists(data.resolve("origin.mark"));
         }
     }
 
