@@ -44,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class BulkCommandsTest implements RequestHook {
     private final FaultyDisk disk = new FaultyDisk();
     private final AtomicInteger servedSchemaBatches = new AtomicInteger(Integer.MAX_VALUE);
-    private volatile ErrorCode afterThose = ErrorCode.METHOD_NOT_FOUND;
+    private volatile ErrorCode afterThose = ErrorCode.CLUSTER_AUTHORIZATION_FAILED;
     private volatile String refusedClientId = "";
     private volatile Predicate<Object> isRefused = request -> false;
     private volatile ErrorCode refusal = ErrorCode.INVALID_PARAMS;
@@ -244,7 +244,7 @@ final class BulkCommandsTest implements RequestHook {
     }
 
     @Test
-    void aBrokerWithoutBatchesGetsEachStepByItself() {
+    void aUserWhoIsDeniedBatchesSendsEachStepByItself() {
         servedSchemaBatches.set(0);
 
         ok(run(registry(12), "schemas import -"));

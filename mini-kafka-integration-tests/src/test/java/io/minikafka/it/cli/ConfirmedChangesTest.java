@@ -49,16 +49,17 @@ final class ConfirmedChangesTest extends CliTestBase {
     }
 
     @Test
-    void applyStopsAtATopicThatWasCreatedAgain() throws IOException {
+    void applyKeepsATopicThatWasCreatedAgain() throws IOException {
         List.of("pruned-a", "pruned-b", "pruned-c", "pruned-d").forEach(topic -> fill(topic, 1));
         Path file = Files.writeString(folder.resolve("pruned.yaml"), "scope:\n  prefixes: [pruned-]\ntopics: {}\n");
 
         Ran ran = runWithYesAfter(() -> replace("pruned-c"), "apply", file.toString(), "--prune");
 
-        assertThat(ran.err()).contains("cannot delete topic pruned-c: it was deleted and created again", "2 of 4");
+        assertThat(ran.err())
+                .contains("cannot delete topic pruned-c: topic pruned-c was deleted and created again", "3 of 4");
         assertThat(ok(run("topics", "list", "--names")).out().lines())
                 .filteredOn(name -> name.startsWith("pruned-"))
-                .containsExactly("pruned-c", "pruned-d");
+                .containsExactly("pruned-c");
     }
 
     @Test

@@ -159,6 +159,7 @@ final class UsersCommandsTest extends CliTestBase {
                 .containsExactlyInAnyOrder(
                         "describe-configs --group mailers",
                         "read dlq.jobs",
+                        "read jobs",
                         "describe-configs jobs",
                         "write jobs",
                         "read --group mailers.redrive",
@@ -190,6 +191,7 @@ final class UsersCommandsTest extends CliTestBase {
                 .containsExactlyInAnyOrder(
                         "describe-configs --group mailers",
                         "read dlq.jobs",
+                        "read jobs",
                         "read --group mailers.redrive",
                         "write --transactional-id mailers.redrive");
         ok(admin("acls", "add", "ann", "describe", "--group", "mailers"));
@@ -198,6 +200,7 @@ final class UsersCommandsTest extends CliTestBase {
         List<String> describe = List.of("queues", "describe", "mailers");
         assertThat(ok(uncheckedAs("ann", describe)).out()).contains("\nat most 3 dead letters in dlq.jobs");
         ok(admin("acls", "add", "ann", "read", "dlq.jobs"));
+        ok(admin("acls", "add", "ann", "read", "jobs"));
         assertThat(ok(uncheckedAs("ann", describe)).out()).contains("\nat most 2 dead letters in dlq.jobs");
         ok(admin("acls", "add", "ann", "describe", "--group", "mailers.redrive"));
         assertThat(ok(uncheckedAs("ann", describe)).out()).contains("\n1 dead letter in dlq.jobs");
