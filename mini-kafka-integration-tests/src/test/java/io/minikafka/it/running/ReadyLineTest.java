@@ -92,7 +92,7 @@ final class ReadyLineTest {
                     .hasToString("[[], [1]]");
             String address = "127.0.0.1:" + client.socket.getPort();
             try (CliProcess describe = CliProcess.start(folder, address, "topics", "describe", "orders")) {
-                assertThat(describe.end().out()).containsPattern("(?m)^ +1 +1, out of service +1 +all( +-){5}$");
+                assertThat(describe.end().out()).containsPattern("(?m)^ +1 +1, out of service +1 +all( +-){6}$");
             }
         }
     }
