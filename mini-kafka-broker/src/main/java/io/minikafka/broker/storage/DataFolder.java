@@ -383,7 +383,8 @@ public final class DataFolder implements AutoCloseable {
 
     /** Lists the files in the clean-shutdown mark, if there is one and none of them can be a leftover. No file may change afterwards. */
     public void listFiles() {
-        if (areLeftoversGone || !mayHaveLeftovers()) {
+        boolean isUpgraded = format() >= PreviousRelease.FOLDER_FORMAT; // a refused upgrade leaves the mark as it was
+        if (isUpgraded && (areLeftoversGone || !mayHaveLeftovers())) {
             FolderState.listFiles(path, files);
         }
     }
