@@ -321,11 +321,18 @@ public abstract class QuorumLogContract {
     void aVoterThatResignsIsReplacedByAnother() throws Exception {
         Voter first = three();
 
-        first.log.resign().get(Voter.LIMIT.toSeconds(), TimeUnit.SECONDS);
+        // A hand-over that takes too long fails, and the voter may then be elected again. Brokers repeat it too.
+        Voter second = await().atMost(Voter.LIMIT)
+                .ignoreException(ExecutionException.class)
+                .until(
+                        () -> {
+                            if (first.isController()) {
+                                first.log.resign().get();
+                            }
+                            return controller();
+                        },
+                        next -> !next.equals(first));
 
-        await().atMost(Voter.LIMIT).until(() -> !first.isController());
-        Voter second = controller();
-        assertThat(second).isNotSameAs(first);
         second.decide("a");
         allHave(second.image());
     }

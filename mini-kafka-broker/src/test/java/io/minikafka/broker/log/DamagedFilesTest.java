@@ -14,6 +14,7 @@ import io.minikafka.broker.log.segment.OpenTransaction;
 import io.minikafka.broker.log.segment.SegmentFiles;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.storage.FileSystem;
+import io.minikafka.broker.storage.Inodes;
 import io.minikafka.broker.topic.Topics;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -142,7 +143,7 @@ final class DamagedFilesTest {
         Path data = temporary.resolve("copy-" + copies++);
         try (Stream<Path> paths = Files.walk(original)) {
             for (Path path : paths.filter(it -> !it.endsWith("disk-reserve")).toList()) {
-                Files.copy(path, data.resolve(original.relativize(path)));
+                Inodes.keep(Files.copy(path, data.resolve(original.relativize(path))));
             }
         }
         if (stop != Stop.CLEAN) {
