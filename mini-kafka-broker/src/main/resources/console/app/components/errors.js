@@ -10,7 +10,7 @@ const NO_ERRORS = new Map([
 ]);
 
 /**
- * A failure, shown where it happened and in the broker's words.
+ * A failure, shown where it happened and in the broker's words. Its code is only in the tooltip.
  *
  * @param {Error} error
  */
@@ -23,7 +23,7 @@ export function errorBox(error) {
         return h('div', { class: 'error refused', role: 'status' },
             h('strong', {}, /** @type {string} */ (NO_ERRORS.get(error.code))), ' ', error.message);
     }
-    const what = error instanceof BrokerError && error.code !== undefined ? `${error.error || 'Error'} (${error.code})` : 'Failed';
+    const title = error instanceof BrokerError && error.code !== undefined ? `${error.error || 'Error'} (${error.code})` : null;
     const text = error instanceof AwayError ? 'The broker does not answer.' : error.message;
-    return h('div', { class: 'error', role: 'alert' }, h('strong', {}, what), ' ', text);
+    return h('div', { class: 'error', role: 'alert', title }, h('strong', {}, 'Failed:'), ' ', text);
 }

@@ -117,7 +117,7 @@ final class ConsoleReadingTest extends ConsoleTestBase {
         browser.clickText("tr.details", "Send to…");
         browser.type("dialog [name=topic]", "archiv");
         browser.click(SUBMIT);
-        browser.awaitText("dialog .error", "UNKNOWN_TOPIC_OR_PARTITION");
+        browser.awaitText("dialog .error[title^=UNKNOWN_TOPIC_OR_PARTITION]", "archiv");
         browser.type("dialog [name=topic]", "archive");
         browser.click(SUBMIT);
         browser.awaitGone("dialog");

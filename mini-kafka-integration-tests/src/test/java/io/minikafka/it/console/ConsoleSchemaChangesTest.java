@@ -91,7 +91,8 @@ final class ConsoleSchemaChangesTest extends ConsoleTestBase {
         browser.type("dialog [name=subject]", "visits");
         browser.clickText("#suggestion", "Use visits-value");
         browser.type(TEXT, "{\"type\":\"word\"}");
-        check("INVALID_SCHEMA");
+        check("Failed: ");
+        browser.find("#checked .error[title^=INVALID_SCHEMA]");
         browser.type(TEXT, avro("Visit", ""));
         assertThat(canSubmit()).isFalse();
         check("It will be version 1 of visits-value");

@@ -219,7 +219,8 @@ final class ConsoleTest extends ConsoleTestBase {
         browser.click("#create-topic");
         browser.type("dialog input[name=name]", "made here");
         browser.clickText("dialog", "Create");
-        browser.awaitText("dialog .error", "INVALID_TOPIC_EXCEPTION (17)");
+        browser.awaitText("dialog .error[title='INVALID_TOPIC_EXCEPTION (17)']", "made here");
+        assertThat(browser.textOf("dialog .error")).doesNotContain("INVALID_TOPIC_EXCEPTION", "17");
         browser.type("dialog input[name=name]", "made-here");
         browser.type("dialog input[name=partitions]", "2");
         browser.clickText("dialog", "Create");
