@@ -19,6 +19,7 @@ import io.minikafka.cli.cluster.MetaWatch;
 import io.minikafka.cli.configs.ConfigsSet;
 import io.minikafka.cli.configs.ConfigsShow;
 import io.minikafka.cli.configs.ConfigsUnset;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Contexts;
 import io.minikafka.cli.context.ContextCommand;
 import io.minikafka.cli.copy.TopicsCopy;
@@ -144,7 +145,16 @@ record Commands(Streams streams, JavaProgram self) {
     }
 
     void addTo(CommandLine root, String name) {
-        root.addSubcommand(name, make(name));
+        CommandLine command = make(name);
+        passStreams(command);
+        root.addSubcommand(name, command);
+    }
+
+    private void passStreams(CommandLine command) {
+        if (command.getCommandSpec().userObject() instanceof ClientCommand client) {
+            client.use(streams);
+        }
+        command.getSubcommands().values().forEach(this::passStreams);
     }
 
     private CommandLine make(String name) {
@@ -153,23 +163,23 @@ record Commands(Streams streams, JavaProgram self) {
                 group(
                                 name,
                                 "Lists, describes, creates, copies, checks, trims, deletes and restores topics, and adds partitions.")
-                        .addSubcommand(new TopicsList(streams))
-                        .addSubcommand(new TopicsDescribe(streams))
-                        .addSubcommand(new TopicsCreate(streams))
-                        .addSubcommand(new TopicsCopy(streams))
-                        .addSubcommand(new TopicsCheck(streams))
-                        .addSubcommand(new TopicsDismissLoss(streams))
-                        .addSubcommand(new TopicsTrim(streams))
-                        .addSubcommand(new TopicsDelete(streams))
-                        .addSubcommand(new TopicsRestore(streams))
-                        .addSubcommand(new TopicsGrow(streams));
+                        .addSubcommand(new TopicsList())
+                        .addSubcommand(new TopicsDescribe())
+                        .addSubcommand(new TopicsCreate())
+                        .addSubcommand(new TopicsCopy())
+                        .addSubcommand(new TopicsCheck())
+                        .addSubcommand(new TopicsDismissLoss())
+                        .addSubcommand(new TopicsTrim())
+                        .addSubcommand(new TopicsDelete())
+                        .addSubcommand(new TopicsRestore())
+                        .addSubcommand(new TopicsGrow());
             case "groups" ->
                 group(name, "Lists, describes and deletes consumer groups, and changes their offsets.")
-                        .addSubcommand(new GroupsList(streams))
-                        .addSubcommand(new GroupsDescribe(streams))
-                        .addSubcommand(new GroupsResetOffsets(streams))
-                        .addSubcommand(new GroupsDelete(streams))
-                        .addSubcommand(new GroupsPruneConfigs(streams));
+                        .addSubcommand(new GroupsList())
+                        .addSubcommand(new GroupsDescribe())
+                        .addSubcommand(new GroupsResetOffsets())
+                        .addSubcommand(new GroupsDelete())
+                        .addSubcommand(new GroupsPruneConfigs());
             case "queues" ->
                 withFooter(
                                 group(
@@ -180,37 +190,37 @@ record Commands(Streams streams, JavaProgram self) {
                                 "  echo 'welcome ann' | mini-kafka produce jobs -H x-delay=60000",
                                 "  mini-kafka queues work mailers jobs --exec ./send.sh",
                                 "  mini-kafka queues describe mailers")
-                        .addSubcommand(new QueuesCreate(streams))
-                        .addSubcommand(new QueuesList(streams))
-                        .addSubcommand(new QueuesDescribe(streams))
-                        .addSubcommand(new QueuesSet(streams))
-                        .addSubcommand(new QueuesReset(streams))
-                        .addSubcommand(new QueuesPurge(streams))
-                        .addSubcommand(new QueuesDelete(streams))
-                        .addSubcommand(new QueuesWork(streams))
-                        .addSubcommand(new QueuesDeadLetters(streams))
-                        .addSubcommand(new QueuesRedrive(streams))
-                        .addSubcommand(new QueuesDiscard(streams));
+                        .addSubcommand(new QueuesCreate())
+                        .addSubcommand(new QueuesList())
+                        .addSubcommand(new QueuesDescribe())
+                        .addSubcommand(new QueuesSet())
+                        .addSubcommand(new QueuesReset())
+                        .addSubcommand(new QueuesPurge())
+                        .addSubcommand(new QueuesDelete())
+                        .addSubcommand(new QueuesWork())
+                        .addSubcommand(new QueuesDeadLetters())
+                        .addSubcommand(new QueuesRedrive())
+                        .addSubcommand(new QueuesDiscard());
             case "schemas" ->
                 group(name, "Adds, shows, compares, deletes and moves schemas for Avro, Protobuf and JSON.")
-                        .addSubcommand(new SchemasAdd(streams))
-                        .addSubcommand(new SchemasList(streams))
-                        .addSubcommand(new SchemasShow(streams))
-                        .addSubcommand(new SchemasDiff(streams))
-                        .addSubcommand(new SchemasDelete(streams))
-                        .addSubcommand(new SchemasSet(streams))
-                        .addSubcommand(new SchemasExport(streams))
-                        .addSubcommand(new SchemasImport(streams));
+                        .addSubcommand(new SchemasAdd())
+                        .addSubcommand(new SchemasList())
+                        .addSubcommand(new SchemasShow())
+                        .addSubcommand(new SchemasDiff())
+                        .addSubcommand(new SchemasDelete())
+                        .addSubcommand(new SchemasSet())
+                        .addSubcommand(new SchemasExport())
+                        .addSubcommand(new SchemasImport());
             case "transactions" ->
                 group(name, "Lists, describes and aborts the transactions of producers.")
-                        .addSubcommand(new TransactionsList(streams))
-                        .addSubcommand(new TransactionsDescribe(streams))
-                        .addSubcommand(new TransactionsProducers(streams))
-                        .addSubcommand(new TransactionsAbort(streams));
+                        .addSubcommand(new TransactionsList())
+                        .addSubcommand(new TransactionsDescribe())
+                        .addSubcommand(new TransactionsProducers())
+                        .addSubcommand(new TransactionsAbort());
             case "mirror" -> {
-                CommandLine mirror = withHelp(new MirrorCommand(streams)).addSubcommand(new MirrorCreate(streams));
+                CommandLine mirror = withHelp(new MirrorCommand(streams)).addSubcommand(new MirrorCreate());
                 mirror.getCommandSpec().addMethodSubcommands(); // after create, which comes first in the help
-                mirror.addSubcommand(new MirrorPromote(streams));
+                mirror.addSubcommand(new MirrorPromote());
                 yield mirror;
             }
             case "bucket" ->
@@ -226,8 +236,8 @@ record Commands(Streams streams, JavaProgram self) {
                                 "  mini-kafka bucket save --timeout 5m",
                                 "  mini-kafka bucket verify file:///mnt/backup",
                                 "  mini-kafka broker restore --help")
-                        .addSubcommand(new BucketDescribe(streams))
-                        .addSubcommand(new BucketSave(streams))
+                        .addSubcommand(new BucketDescribe())
+                        .addSubcommand(new BucketSave())
                         .addSubcommand(forwarding(new BrokerProgram(streams, brokerJar(), "verify-bucket")
                                 .command(
                                         "verify",
@@ -238,46 +248,46 @@ record Commands(Streams streams, JavaProgram self) {
                 group(
                                 name,
                                 "Shows and changes the configs of topics and groups, and the settings and log levels of brokers.")
-                        .addSubcommand(new ConfigsShow(streams))
-                        .addSubcommand(new ConfigsSet(streams))
-                        .addSubcommand(new ConfigsUnset(streams));
+                        .addSubcommand(new ConfigsShow())
+                        .addSubcommand(new ConfigsSet())
+                        .addSubcommand(new ConfigsUnset());
             case "users" ->
                 group(name, "Lists, adds and removes users, and changes their passwords.")
-                        .addSubcommand(new UsersList(streams))
-                        .addSubcommand(new UsersAdd(streams))
-                        .addSubcommand(new UsersPasswd(streams))
-                        .addSubcommand(new UsersRemove(streams));
+                        .addSubcommand(new UsersList())
+                        .addSubcommand(new UsersAdd())
+                        .addSubcommand(new UsersPasswd())
+                        .addSubcommand(new UsersRemove());
             case "tokens" ->
                 group(name, "Lists, adds and removes the tokens with which programs log in.")
-                        .addSubcommand(new TokensList(streams))
-                        .addSubcommand(new TokensAdd(streams))
-                        .addSubcommand(new TokensRemove(streams));
-            case "login" -> new CommandLine(new Login(streams));
+                        .addSubcommand(new TokensList())
+                        .addSubcommand(new TokensAdd())
+                        .addSubcommand(new TokensRemove());
+            case "login" -> new CommandLine(new Login());
             case "context" -> withHelp(new ContextCommand(streams, Contexts.ofUser()));
             case "acls" ->
                 group(name, "Lists, adds and removes ACLs, and explains why an operation is allowed or denied.")
-                        .addSubcommand(new AclsList(streams))
-                        .addSubcommand(new AclsAdd(streams))
-                        .addSubcommand(new AclsRemove(streams))
-                        .addSubcommand(new AclsExplain(streams));
+                        .addSubcommand(new AclsList())
+                        .addSubcommand(new AclsAdd())
+                        .addSubcommand(new AclsRemove())
+                        .addSubcommand(new AclsExplain());
             case "quotas" ->
                 group(name, "Lists, sets and removes quotas for users and client ids.")
-                        .addSubcommand(new QuotasList(streams))
-                        .addSubcommand(new QuotasSet(streams))
-                        .addSubcommand(new QuotasUnset(streams));
-            case "flow" -> new CommandLine(new FlowCommand(streams));
-            case "export" -> new CommandLine(new ExportCommand(streams));
-            case "apply" -> new CommandLine(new ApplyCommand(streams));
+                        .addSubcommand(new QuotasList())
+                        .addSubcommand(new QuotasSet())
+                        .addSubcommand(new QuotasUnset());
+            case "flow" -> new CommandLine(new FlowCommand());
+            case "export" -> new CommandLine(new ExportCommand());
+            case "apply" -> new CommandLine(new ApplyCommand());
             case "produce" -> new CommandLine(new Produce(streams));
-            case "consume" -> new CommandLine(new Consume(streams));
-            case "clients" -> new CommandLine(new Clients(streams));
-            case "rpc" -> new CommandLine(new Rpc(streams));
+            case "consume" -> new CommandLine(new Consume());
+            case "clients" -> new CommandLine(new Clients());
+            case "rpc" -> new CommandLine(new Rpc());
             case "perf" ->
                 group(name, "Measures throughput and latency of the broker.")
-                        .addSubcommand(new PerfProduce(streams))
-                        .addSubcommand(new PerfConsume(streams))
-                        .addSubcommand(new PerfLatency(streams));
-            case "doctor" -> new CommandLine(new Doctor(streams));
+                        .addSubcommand(new PerfProduce())
+                        .addSubcommand(new PerfConsume())
+                        .addSubcommand(new PerfLatency());
+            case "doctor" -> new CommandLine(new Doctor());
             case "demo" -> withHelp(new DemoCommand(self, streams));
             case "bench" -> forwarding(new BenchHint());
             case "broker" ->
@@ -290,19 +300,19 @@ record Commands(Streams streams, JavaProgram self) {
                                 "Options of the broker."));
             case "cluster" ->
                 withHelp(new ClusterCommand(streams, brokerJar()))
-                        .addSubcommand(new ClusterDescribe(streams))
-                        .addSubcommand(new ClusterMove(streams))
-                        .addSubcommand(new ClusterBalance(streams))
-                        .addSubcommand(new ClusterRemove(streams))
-                        .addSubcommand(new ClusterCanStop(streams))
-                        .addSubcommand(new ClusterElect(streams));
+                        .addSubcommand(new ClusterDescribe())
+                        .addSubcommand(new ClusterMove())
+                        .addSubcommand(new ClusterBalance())
+                        .addSubcommand(new ClusterRemove())
+                        .addSubcommand(new ClusterCanStop())
+                        .addSubcommand(new ClusterElect());
             case "meta" ->
                 group(
                                 name,
                                 "Shows the metadata of a cluster as a tree, as Kafka once had it in ZooKeeper. Nothing can be changed here.")
-                        .addSubcommand(new MetaLs(streams))
-                        .addSubcommand(new MetaGet(streams))
-                        .addSubcommand(new MetaWatch(streams));
+                        .addSubcommand(new MetaLs())
+                        .addSubcommand(new MetaGet())
+                        .addSubcommand(new MetaWatch());
             case "dump-log" ->
                 forwarding(new BrokerProgram(streams, brokerJar(), "dump-log")
                         .command(

@@ -1,15 +1,13 @@
 package io.minikafka.cli.acls;
 
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Confirmation;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclPermission;
 import io.minikafka.common.api.CreateAcls;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -21,12 +19,7 @@ import picocli.CommandLine.Option;
                 + "resource name that ends with * matches all names with that prefix. There are no other wildcards, "
                 + "and a name that can match no topic or no user is refused.",
         footer = "Example: mini-kafka acls add ann read 'orders*'")
-public final class AclsAdd implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
+public final class AclsAdd extends ClientCommand {
     @Mixin
     private Permission permission;
 
@@ -43,10 +36,6 @@ public final class AclsAdd implements Callable<Integer> {
             names = {"-y", "--yes"},
             description = "Does not ask if connected users lose access.")
     private boolean yes;
-
-    public AclsAdd(Streams streams) {
-        this.streams = streams;
-    }
 
     @Override
     public Integer call() {

@@ -1,14 +1,12 @@
 package io.minikafka.cli.acls;
 
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.ExitCode;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.api.ExplainAccess;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -18,12 +16,7 @@ import picocli.CommandLine.Option;
         name = "explain",
         description = "Shows whether a user may perform an operation, and which rule decides that.",
         footer = "Example: mini-kafka acls explain ann read orders")
-public final class AclsExplain implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
+public final class AclsExplain extends ClientCommand {
     @Mixin
     private Permission permission;
 
@@ -34,10 +27,6 @@ public final class AclsExplain implements Callable<Integer> {
                     "A group of users to which the user belongs. Repeat it for each, or pass '' for none. Default: the groups at the user's last"
                             + " login on this broker.")
     private List<String> memberOf;
-
-    public AclsExplain(Streams streams) {
-        this.streams = streams;
-    }
 
     @Override
     public Integer call() {

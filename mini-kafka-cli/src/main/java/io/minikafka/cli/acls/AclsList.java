@@ -1,10 +1,8 @@
 package io.minikafka.cli.acls;
 
-import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
-import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.connection.SessionCommand;
 import io.minikafka.cli.terminal.SafeText;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclFilter;
 import io.minikafka.common.acl.PatternMatch;
@@ -12,20 +10,13 @@ import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.api.DescribeAcls;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code acls list}. */
 @Command(name = "list", description = "Lists the ACLs.")
-public final class AclsList implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
+public final class AclsList extends SessionCommand {
     @Option(
             names = "--user",
             paramLabel = "USER",
@@ -35,31 +26,24 @@ public final class AclsList implements Callable<Integer> {
     @Option(names = "--topic", paramLabel = "TOPIC", description = "Lists only the ACLs that apply to this topic.")
     private String topic;
 
-    public AclsList(Streams streams) {
-        this.streams = streams;
-    }
-
     @Override
-    public Integer call() {
-        try (Session session = new Session(common)) {
-            Stream<Optional<String>> principals = user == null
-                    ? Stream.of(Optional.empty())
-                    : KnownUsers.principals(user).stream().map(Optional::of);
-            List<Acl> acls = principals
-                    .flatMap(principal -> session.call(new DescribeAcls.Request(filter(principal))).acls.stream())
-                    .toList();
-            AclText.print(streams, acls, common.json());
-            if (!common.json()) {
-                acls.forEach(acl -> AclNames.warn(streams, acl));
-                KnownUsers users = new KnownUsers(session);
-                acls.stream()
-                        .map(acl -> acl.principal)
-                        .distinct()
-                        .flatMap(principal -> users.principalMistake(principal).stream())
-                        .forEach(mistake -> streams.err().println(SafeText.of(mistake)));
-            }
+    protected void run(Session session) {
+        Stream<Optional<String>> principals = user == null
+                ? Stream.of(Optional.empty())
+                : KnownUsers.principals(user).stream().map(Optional::of);
+        List<Acl> acls = principals
+                .flatMap(principal -> session.call(new DescribeAcls.Request(filter(principal))).acls.stream())
+                .toList();
+        AclText.print(streams, acls, common.json());
+        if (!common.json()) {
+            acls.forEach(acl -> AclNames.warn(streams, acl));
+            KnownUsers users = new KnownUsers(session);
+            acls.stream()
+                    .map(acl -> acl.principal)
+                    .distinct()
+                    .flatMap(principal -> users.principalMistake(principal).stream())
+                    .forEach(mistake -> streams.err().println(SafeText.of(mistake)));
         }
-        return ExitCode.OK;
     }
 
     private AclFilter filter(Optional<String> principal) {

@@ -1,12 +1,11 @@
 package io.minikafka.cli.acls;
 
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.failure.ShellWord;
 import io.minikafka.cli.terminal.Confirmation;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclFilter;
 import io.minikafka.common.acl.AclPermission;
@@ -15,7 +14,6 @@ import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.api.DeleteAcls;
 import io.minikafka.common.api.DescribeAcls;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -23,12 +21,7 @@ import picocli.CommandLine.Option;
 
 /** {@code acls remove}. */
 @Command(name = "remove", description = "Removes an ACL. Give the same arguments that added it.")
-public final class AclsRemove implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
+public final class AclsRemove extends ClientCommand {
     @Mixin
     private Confirmation confirmation;
 
@@ -48,10 +41,6 @@ public final class AclsRemove implements Callable<Integer> {
 
     @Option(names = "--force", description = "Removes the ACL even if that locks you out.")
     private boolean force;
-
-    public AclsRemove(Streams streams) {
-        this.streams = streams;
-    }
 
     /** The command line that removes exactly this ACL. */
     public static String commandFor(Acl acl) {

@@ -1,18 +1,14 @@
 package io.minikafka.cli.bucket;
 
-import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
-import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.connection.SessionCommand;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Output;
 import io.minikafka.cli.terminal.SafeText;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.terminal.TextTable;
 import io.minikafka.common.api.DescribeBucket;
 import java.time.Instant;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
 /** {@code bucket describe}. */
 @Command(
@@ -22,32 +18,20 @@ import picocli.CommandLine.Mixin;
                     + " faults and warnings of the backup.",
             "A fault does not change the exit code. To check the backup in a script, use doctor or bucket save."
         })
-public final class BucketDescribe implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
-    public BucketDescribe(Streams streams) {
-        this.streams = streams;
-    }
-
+public final class BucketDescribe extends SessionCommand {
     @Override
-    public Integer call() {
-        try (Session session = new Session(common)) {
-            DescribeBucket.Result bucket = session.call(new DescribeBucket.Request());
-            if (common.json()) {
-                streams.out().json(bucket);
-            } else if (bucket.url.isEmpty()) {
-                streams.out()
-                        .line("no bucket, so there is no continuous backup; the broker setting bucket.url turns it on"
-                                + " (docs/operate/backup.md)");
-                printFaults(bucket, streams.out());
-            } else {
-                print(bucket, streams.out());
-            }
+    protected void run(Session session) {
+        DescribeBucket.Result bucket = session.call(new DescribeBucket.Request());
+        if (common.json()) {
+            streams.out().json(bucket);
+        } else if (bucket.url.isEmpty()) {
+            streams.out()
+                    .line("no bucket, so there is no continuous backup; the broker setting bucket.url turns it on"
+                            + " (docs/operate/backup.md)");
+            printFaults(bucket, streams.out());
+        } else {
+            print(bucket, streams.out());
         }
-        return ExitCode.OK;
     }
 
     private static void printFaults(DescribeBucket.Result bucket, Output out) {

@@ -1,16 +1,13 @@
 package io.minikafka.cli.bucket;
 
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.api.SaveBucket;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code bucket save}. */
@@ -22,22 +19,13 @@ import picocli.CommandLine.Option;
             "The exit code is 0 only if there is such a restore point. Otherwise it is 1, or 3 if nothing listens at"
                     + " the broker's address."
         })
-public final class BucketSave implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
+public final class BucketSave extends ClientCommand {
     @Option(
             names = "--begin-anew",
             description =
                     "Continues a backup that has stopped because its bucket is empty or has lost restore points."
                             + " Tiered topics keep the old records whose objects are intact. Check first that the volume is mounted.")
     private boolean beginsAnew;
-
-    public BucketSave(Streams streams) {
-        this.streams = streams;
-    }
 
     @Override
     public Integer call() {

@@ -1,16 +1,14 @@
 package io.minikafka.cli.cluster;
 
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Confirmation;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.api.PlanMoves;
 import io.minikafka.common.api.Racks;
 import io.minikafka.common.api.ReassignPartitions;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -19,18 +17,9 @@ import picocli.CommandLine.Mixin;
         name = "balance",
         description = "Reassigns partitions until replicas and leaders are spread evenly over the brokers, for "
                 + "example after a broker has joined. Keeps the replicas of each partition spread over the " + "racks.")
-public final class ClusterBalance implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
+public final class ClusterBalance extends ClientCommand {
     @Mixin
     private Confirmation consent;
-
-    public ClusterBalance(Streams streams) {
-        this.streams = streams;
-    }
 
     @Override
     public Integer call() {

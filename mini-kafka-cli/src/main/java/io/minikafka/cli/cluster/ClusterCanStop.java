@@ -1,14 +1,11 @@
 package io.minikafka.cli.cluster;
 
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.ExitCode;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.api.CheckStop;
 import io.minikafka.common.api.DescribeCluster;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -20,12 +17,7 @@ import picocli.CommandLine.Parameters;
                     + " partitions must still accept acks=all.",
             "Exits with status 0 if it can. Otherwise it prints the reasons, and exits with status 1."
         })
-public final class ClusterCanStop implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
+public final class ClusterCanStop extends ClientCommand {
     @Option(
             names = "--ignore-unavoidable",
             description = "Ignores the outages that the stop would also cause in a healthy cluster, such as that of a"
@@ -34,10 +26,6 @@ public final class ClusterCanStop implements Callable<Integer> {
 
     @Parameters(paramLabel = "BROKER", description = "The id of the broker.")
     private int broker;
-
-    public ClusterCanStop(Streams streams) {
-        this.streams = streams;
-    }
 
     @Override
     public Integer call() {

@@ -1,38 +1,26 @@
 package io.minikafka.cli.cluster;
 
 import io.minikafka.cli.cluster.ClusterView.Replicated;
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.LostQuorum;
 import io.minikafka.cli.connection.ReadinessPage;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Amount;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.terminal.TextTable;
 import io.minikafka.common.api.DescribeCluster;
 import io.minikafka.common.api.Racks;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
 /** {@code cluster describe}. */
 @Command(name = "describe", description = "Shows the brokers, and which partitions lack a leader or replicas.")
-public final class ClusterDescribe implements Callable<Integer> {
+public final class ClusterDescribe extends ClientCommand {
     private static final int MOST_NAMES = 10;
-
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
-    public ClusterDescribe(Streams streams) {
-        this.streams = streams;
-    }
 
     @Override
     public Integer call() {

@@ -1,20 +1,18 @@
 package io.minikafka.cli.cluster;
 
 import io.minikafka.cli.cluster.ClusterView.Replicated;
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.PartitionName;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Confirmation;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.ElectLeaders;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -28,12 +26,7 @@ import picocli.CommandLine.Parameters;
             "Runs an unclean leader election for partitions that have lost all their complete replicas.",
             "The most complete remaining replica becomes the leader, so acknowledged records may be lost."
         })
-public final class ClusterElect implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
+public final class ClusterElect extends ClientCommand {
     @Mixin
     private Confirmation consent;
 
@@ -47,10 +40,6 @@ public final class ClusterElect implements Callable<Integer> {
             converter = PartitionName.class,
             description = "Partitions, such as orders-0. Default: all partitions without a leader.")
     private List<TopicPartition> partitions = List.of();
-
-    public ClusterElect(Streams streams) {
-        this.streams = streams;
-    }
 
     @Override
     public Integer call() {

@@ -1,15 +1,12 @@
 package io.minikafka.cli.cluster;
 
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.PartitionName;
 import io.minikafka.cli.connection.Session;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.ReassignPartitions;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -20,12 +17,7 @@ import picocli.CommandLine.Parameters;
             "Reassigns partitions to other brokers, while clients continue to use them.",
             "The old replicas are deleted when the new ones have caught up. cluster describe shows the progress."
         })
-public final class ClusterMove implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
+public final class ClusterMove extends ClientCommand {
     @Option(
             names = "--to",
             required = true,
@@ -41,10 +33,6 @@ public final class ClusterMove implements Callable<Integer> {
             converter = PartitionName.class,
             description = "Partitions, such as orders-0.")
     private List<TopicPartition> partitions;
-
-    public ClusterMove(Streams streams) {
-        this.streams = streams;
-    }
 
     @Override
     public Integer call() {

@@ -1,13 +1,12 @@
 package io.minikafka.cli.cluster;
 
 import io.minikafka.cli.cluster.ClusterView.Replicated;
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Confirmation;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.CheckRemoval;
 import io.minikafka.common.api.DescribeCluster;
@@ -15,7 +14,6 @@ import io.minikafka.common.api.ElectLeaders;
 import io.minikafka.common.api.RemoveBroker;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -32,14 +30,9 @@ import picocli.CommandLine.Parameters;
                     + " leave no running majority, or too few running replicas, is refused.",
             "Waits until the broker is removed. After Ctrl-C, the removal continues in the cluster."
         })
-public final class ClusterRemove implements Callable<Integer> {
+public final class ClusterRemove extends ClientCommand {
     private static final int MOST_NAMES = 20;
     private static final int LOOK_MS = 500;
-
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
 
     @Mixin
     private Confirmation consent;
@@ -52,10 +45,6 @@ public final class ClusterRemove implements Callable<Integer> {
 
     @Parameters(paramLabel = "BROKER", description = "The id of the broker.")
     private int broker;
-
-    public ClusterRemove(Streams streams) {
-        this.streams = streams;
-    }
 
     @Override
     public Integer call() throws InterruptedException {

@@ -1,41 +1,26 @@
 package io.minikafka.cli.cluster;
 
-import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
-import io.minikafka.cli.failure.ExitCode;
-import io.minikafka.cli.terminal.Streams;
+import io.minikafka.cli.connection.SessionCommand;
 import io.minikafka.common.rpc.JsonObject;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code meta ls}. */
 @Command(name = "ls", description = "Lists the children of a path.")
-public final class MetaLs implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
+public final class MetaLs extends SessionCommand {
     @Mixin
     private MetadataPath path;
 
-    public MetaLs(Streams streams) {
-        this.streams = streams;
-    }
-
     @Override
-    public Integer call() {
-        try (Session session = new Session(common)) {
-            MetadataTree tree = new MetadataReader(session).first();
-            Set<String> names = tree.children(path.normal());
-            if (names.isEmpty() && tree.value(path.normal()).isEmpty()) {
-                throw MetadataReader.nothingAt(path.normal());
-            }
-            names.forEach(this::print);
+    protected void run(Session session) {
+        MetadataTree tree = new MetadataReader(session).first();
+        Set<String> names = tree.children(path.normal());
+        if (names.isEmpty() && tree.value(path.normal()).isEmpty()) {
+            throw MetadataReader.nothingAt(path.normal());
         }
-        return ExitCode.OK;
+        names.forEach(this::print);
     }
 
     private void print(String name) {

@@ -1,30 +1,19 @@
 package io.minikafka.cli.cluster;
 
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.ExitCode;
-import io.minikafka.cli.terminal.Streams;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code meta watch}. */
 @Command(name = "watch", description = "Prints the path and the new value of each change below a path, until Ctrl-C.")
-public final class MetaWatch implements Callable<Integer> {
+public final class MetaWatch extends ClientCommand {
     private static final int MAX_WAIT_MS = 1_000;
-
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
 
     @Mixin
     private MetadataPath path;
-
-    public MetaWatch(Streams streams) {
-        this.streams = streams;
-    }
 
     @Override
     public Integer call() {

@@ -1,12 +1,10 @@
 package io.minikafka.cli.configs;
 
 import io.minikafka.admin.ConfigChanges;
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.terminal.Confirmation;
-import io.minikafka.cli.terminal.Streams;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -17,12 +15,7 @@ import picocli.CommandLine.Parameters;
         description =
                 "Sets configs of a topic or group. For brokers, sets topic defaults, throttles and log "
                         + "levels. Changes apply immediately, without a restart. If they can delete records, it warns, and asks on a terminal.")
-public final class ConfigsSet implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
+public final class ConfigsSet extends ClientCommand {
     @Mixin
     private BrokerOptions brokers;
 
@@ -34,10 +27,6 @@ public final class ConfigsSet implements Callable<Integer> {
             paramLabel = "[TOPIC] KEY=VALUE",
             description = "The topic and its new configs, for example orders retention.ms=7d.")
     private List<String> words;
-
-    public ConfigsSet(Streams streams) {
-        this.streams = streams;
-    }
 
     @Override
     public Integer call() {

@@ -1,17 +1,15 @@
 package io.minikafka.cli.configs;
 
 import io.minikafka.admin.ConfigEntry;
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.SafeText;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.terminal.TextTable;
 import io.minikafka.common.config.SettingText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -22,12 +20,7 @@ import picocli.CommandLine.Parameters;
         name = "show",
         description =
                 "Shows the configs of a topic or group, or the settings or log levels of a broker, and where each value comes from.")
-public final class ConfigsShow implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
+public final class ConfigsShow extends ClientCommand {
     @Mixin
     private BrokerOptions brokers;
 
@@ -39,10 +32,6 @@ public final class ConfigsShow implements Callable<Integer> {
             paramLabel = "[TOPIC] [KEY]",
             description = "The topic, and the names of configs. Default: all configs.")
     private List<String> words = new ArrayList<>();
-
-    public ConfigsShow(Streams streams) {
-        this.streams = streams;
-    }
 
     @Override
     public Integer call() {

@@ -1,12 +1,10 @@
 package io.minikafka.cli.configs;
 
 import io.minikafka.admin.ConfigChanges;
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.terminal.Confirmation;
-import io.minikafka.cli.terminal.Streams;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -15,12 +13,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "unset",
         description = "Removes configs of a topic, a group or brokers, so that the defaults apply again.")
-public final class ConfigsUnset implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
+public final class ConfigsUnset extends ClientCommand {
     @Mixin
     private BrokerOptions brokers;
 
@@ -29,10 +22,6 @@ public final class ConfigsUnset implements Callable<Integer> {
 
     @Parameters(arity = "1..*", paramLabel = "[TOPIC] KEY", description = "The topic and the names of its configs.")
     private List<String> words;
-
-    public ConfigsUnset(Streams streams) {
-        this.streams = streams;
-    }
 
     @Override
     public Integer call() {

@@ -1,7 +1,7 @@
 package io.minikafka.cli.copy;
 
 import io.minikafka.admin.TopicDescription;
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
@@ -12,7 +12,6 @@ import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.cli.terminal.Interrupts;
 import io.minikafka.cli.terminal.SafeText;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.ListOffsets;
 import io.minikafka.common.config.SettingText;
@@ -23,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -45,14 +43,9 @@ import picocli.CommandLine.Parameters;
             "  mini-kafka topics copy orders orders-test --from 2h",
             "  mini-kafka topics copy orders retries --append --where 'value.total > 100'"
         })
-public final class TopicsCopy implements Callable<Integer> {
+public final class TopicsCopy extends ClientCommand {
     static final String AGAIN = "the same command continues the copy, and repeats no record";
     static final String SKIP_DELETED = "--skip-deleted continues without the deleted records";
-
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
 
     @Mixin
     private CopyOptions options;
@@ -83,10 +76,6 @@ public final class TopicsCopy implements Callable<Integer> {
             paramLabel = "TARGET",
             description = "A new topic, or one with at least as many partitions.")
     private String targetName;
-
-    public TopicsCopy(Streams streams) {
-        this.streams = streams;
-    }
 
     @Override
     public Integer call() {

@@ -1,20 +1,17 @@
 package io.minikafka.cli.doctor;
 
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.doctor.Finding.Level;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.failure.Failures;
 import io.minikafka.cli.terminal.SafeText;
-import io.minikafka.cli.terminal.Streams;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code doctor}. */
@@ -27,22 +24,13 @@ import picocli.CommandLine.Option;
                     + "operating system.",
             "The exit code is 1 if there is a problem, and 0 if there are only warnings."
         })
-public final class Doctor implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
+public final class Doctor extends ClientCommand {
     @Option(
             names = "--data-dir",
             paramLabel = "DIR",
             description = "Checks this data directory, even if its broker is not running. Default: the data directory "
                     + "of the broker.")
     private Path dataDir;
-
-    public Doctor(Streams streams) {
-        this.streams = streams;
-    }
 
     @Override
     public Integer call() {

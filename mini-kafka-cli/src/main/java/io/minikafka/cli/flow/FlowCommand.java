@@ -1,22 +1,18 @@
 package io.minikafka.cli.flow;
 
-import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
-import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.connection.SessionCommand;
 import io.minikafka.cli.groups.VerdictText;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.SafeText;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.terminal.TextTable;
 import io.minikafka.common.api.DescribeFlow;
 import io.minikafka.common.api.DescribeFlow.Link;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code flow}. */
@@ -24,35 +20,23 @@ import picocli.CommandLine.Parameters;
         name = "flow",
         description = "Shows which clients write to each topic, and which groups, queues and mirrors read it, with"
                 + " their rates in the last minute, their lag and their verdicts.")
-public final class FlowCommand implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
+public final class FlowCommand extends SessionCommand {
     @Parameters(arity = "0..1", paramLabel = "TOPIC", description = "Shows only this topic.")
     private String topic;
 
-    public FlowCommand(Streams streams) {
-        this.streams = streams;
-    }
-
     @Override
-    public Integer call() {
-        try (Session session = new Session(common)) {
-            DescribeFlow.Result flow =
-                    session.getOfTopic(topic, session.calling(new DescribeFlow.Request(Optional.ofNullable(topic))));
-            if (common.json()) {
-                streams.out().json(flow);
-            } else if (flow.topics.isEmpty()) {
-                streams.out().line(session.none("topics", "mini-kafka topics create makes one"));
-            } else {
-                print(flow);
-            }
-            streams.out().flush();
-            flow.missing.forEach(what -> streams.err().println(SafeText.of("warning: " + what)));
+    protected void run(Session session) {
+        DescribeFlow.Result flow =
+                session.getOfTopic(topic, session.calling(new DescribeFlow.Request(Optional.ofNullable(topic))));
+        if (common.json()) {
+            streams.out().json(flow);
+        } else if (flow.topics.isEmpty()) {
+            streams.out().line(session.none("topics", "mini-kafka topics create makes one"));
+        } else {
+            print(flow);
         }
-        return ExitCode.OK;
+        streams.out().flush();
+        flow.missing.forEach(what -> streams.err().println(SafeText.of("warning: " + what)));
     }
 
     private void print(DescribeFlow.Result flow) {

@@ -1,6 +1,6 @@
 package io.minikafka.cli.groups;
 
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.GroupDeletion;
 import io.minikafka.cli.connection.NameSelection;
 import io.minikafka.cli.connection.Session;
@@ -8,14 +8,12 @@ import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Confirmation;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.terminal.TextTable;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.DeleteOffsets;
 import io.minikafka.common.api.DescribeGroups;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -26,12 +24,7 @@ import picocli.CommandLine.Parameters;
         name = "delete",
         description =
                 "Deletes groups that have no members, and their committed offsets, or only the offsets in one topic.")
-public final class GroupsDelete implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
+public final class GroupsDelete extends ClientCommand {
     @Mixin
     private Confirmation consent;
 
@@ -43,10 +36,6 @@ public final class GroupsDelete implements Callable<Integer> {
 
     @Parameters(arity = "1..*", paramLabel = "GROUP", description = NameSelection.HELP)
     private List<String> words;
-
-    public GroupsDelete(Streams streams) {
-        this.streams = streams;
-    }
 
     @Override
     public Integer call() {

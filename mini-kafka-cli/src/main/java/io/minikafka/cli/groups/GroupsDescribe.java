@@ -1,15 +1,13 @@
 package io.minikafka.cli.groups;
 
-import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.NameSelection;
 import io.minikafka.cli.connection.Session;
-import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.connection.SessionCommand;
 import io.minikafka.cli.queues.QueueQuery;
 import io.minikafka.cli.queues.QueuesDescribe;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Output;
 import io.minikafka.cli.terminal.SafeText;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.terminal.TextTable;
 import io.minikafka.common.api.DescribeGroups;
 import io.minikafka.common.api.MemberName;
@@ -20,10 +18,8 @@ import java.time.format.DateTimeFormatter;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code groups describe}. */
@@ -34,39 +30,27 @@ import picocli.CommandLine.Parameters;
             "Ends with a verdict, such as keeping up, falling behind or stalled.",
             "For a streams group, also shows what it waits for, its topology, and the process, standbys and lag of each task."
         })
-public final class GroupsDescribe implements Callable<Integer> {
+public final class GroupsDescribe extends SessionCommand {
     private static final int SHOWN_REBALANCES = 10;
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
-
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
 
     @Parameters(arity = "1..*", paramLabel = "GROUP", description = NameSelection.HELP)
     private List<String> words;
 
-    public GroupsDescribe(Streams streams) {
-        this.streams = streams;
-    }
-
     @Override
-    public Integer call() {
-        try (Session session = new Session(common)) {
-            List<String> ids = List.copyOf(NameSelection.names(words, "group", session::groupIds));
-            for (DescribeGroups.Group group : GroupQuery.describe(session, ids)) {
-                if (common.json()) {
-                    streams.out().json(group);
-                } else if (GroupQuery.isQueue(group)) {
-                    QueuesDescribe.print(session, common, QueueQuery.describe(session, group.groupId), streams.out());
-                } else if (streams.out().isTerminal() && GroupQuery.isRedrive(group)) {
-                    printRedrive(group);
-                } else {
-                    print(group);
-                }
+    protected void run(Session session) {
+        List<String> ids = List.copyOf(NameSelection.names(words, "group", session::groupIds));
+        for (DescribeGroups.Group group : GroupQuery.describe(session, ids)) {
+            if (common.json()) {
+                streams.out().json(group);
+            } else if (GroupQuery.isQueue(group)) {
+                QueuesDescribe.print(session, common, QueueQuery.describe(session, group.groupId), streams.out());
+            } else if (streams.out().isTerminal() && GroupQuery.isRedrive(group)) {
+                printRedrive(group);
+            } else {
+                print(group);
             }
         }
-        return ExitCode.OK;
     }
 
     private void print(DescribeGroups.Group group) {

@@ -1,12 +1,10 @@
 package io.minikafka.cli.groups;
 
-import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
-import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.connection.SessionCommand;
 import io.minikafka.cli.queues.QueueQuery;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.SafeText;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.terminal.TextTable;
 import io.minikafka.common.CopyGroup;
 import io.minikafka.common.api.DescribeGroups;
@@ -17,10 +15,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code groups list}. */
@@ -28,43 +24,32 @@ import picocli.CommandLine.Option;
         name = "list",
         description =
                 "Lists consumer, share and streams groups with their members and lag, and on a terminal their verdicts.")
-public final class GroupsList implements Callable<Integer> {
-    private final Streams streams;
+public final class GroupsList extends SessionCommand {
     private final Map<String, DescribeQueues.Group> queues = new HashMap<>();
-
-    @Mixin
-    private CommonOptions common;
 
     @Option(names = "--names", description = "Prints only the group ids.")
     private boolean namesOnly;
 
-    public GroupsList(Streams streams) {
-        this.streams = streams;
-    }
-
     @Override
-    public Integer call() {
-        try (Session session = new Session(common)) {
-            List<String> ids = session.groupIds();
-            if (namesOnly) {
-                ids.forEach(id -> streams.out().line(SafeText.of(id)));
-                return ExitCode.OK;
-            }
-            List<DescribeGroups.Group> groups = ids.isEmpty() ? List.of() : GroupQuery.describe(session, ids);
-            List<String> shared = groups.stream()
-                    .filter(GroupQuery::isQueue)
-                    .map(group -> group.groupId)
-                    .toList();
-            QueueQuery.find(session, shared).forEach(queue -> queues.put(queue.groupId, queue));
-            if (common.json()) {
-                groups.forEach(this::printJson);
-            } else if (groups.isEmpty()) {
-                streams.out().line(session.none("groups", "the first consumer with a group.id creates one"));
-            } else {
-                printTable(groups);
-            }
+    protected void run(Session session) {
+        List<String> ids = session.groupIds();
+        if (namesOnly) {
+            ids.forEach(id -> streams.out().line(SafeText.of(id)));
+            return;
         }
-        return ExitCode.OK;
+        List<DescribeGroups.Group> groups = ids.isEmpty() ? List.of() : GroupQuery.describe(session, ids);
+        List<String> shared = groups.stream()
+                .filter(GroupQuery::isQueue)
+                .map(group -> group.groupId)
+                .toList();
+        QueueQuery.find(session, shared).forEach(queue -> queues.put(queue.groupId, queue));
+        if (common.json()) {
+            groups.forEach(this::printJson);
+        } else if (groups.isEmpty()) {
+            streams.out().line(session.none("groups", "the first consumer with a group.id creates one"));
+        } else {
+            printTable(groups);
+        }
     }
 
     private OptionalLong lag(DescribeGroups.Group group) {

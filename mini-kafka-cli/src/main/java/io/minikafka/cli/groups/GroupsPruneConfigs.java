@@ -1,12 +1,11 @@
 package io.minikafka.cli.groups;
 
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.NameSelection;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Confirmation;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.terminal.TextTable;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.AlterConfigs;
@@ -18,7 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,24 +29,15 @@ import picocli.CommandLine.Parameters;
             "Lists and removes the configs of groups that do not exist.",
             "That includes groups that have expired, and those whose first consumer has not started yet."
         })
-public final class GroupsPruneConfigs implements Callable<Integer> {
+public final class GroupsPruneConfigs extends ClientCommand {
     /** The configs of a group take 4 KB in a response. */
     private static final int AT_ONCE = 500;
-
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
 
     @Mixin
     private Confirmation consent;
 
     @Parameters(arity = "0..*", paramLabel = "GROUP", description = NameSelection.HELP + " Default: all.")
     private List<String> words = List.of();
-
-    public GroupsPruneConfigs(Streams streams) {
-        this.streams = streams;
-    }
 
     @Override
     public Integer call() {

@@ -1,14 +1,12 @@
 package io.minikafka.cli.groups;
 
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.queues.QueueQuery;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.api.DescribeGroups;
 import io.minikafka.common.api.DescribeQueues;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -21,26 +19,16 @@ import picocli.CommandLine.Parameters;
                     + " no members.",
             "Shows the old and the new offset of each partition, and asks for confirmation."
         })
-public final class GroupsResetOffsets implements Callable<Integer> {
-    private final Streams streams;
-
+public final class GroupsResetOffsets extends ClientCommand {
     @Mixin
-    private CommonOptions common;
-
-    @Mixin
-    private final ResetOffsets reset;
+    private ResetOffsets reset;
 
     @Parameters(paramLabel = "GROUP", description = "Id of the group. Creates the group if it does not exist.")
     private String groupId;
 
-    public GroupsResetOffsets(Streams streams) {
-        this.streams = streams;
-        this.reset = new ResetOffsets(streams);
-    }
-
     @Override
     public Integer call() {
-        return reset.run(common, groupId, this::inspect);
+        return reset.run(streams, common, groupId, this::inspect);
     }
 
     /** Warns about the state of a streams group. Returns the description of a share group. */

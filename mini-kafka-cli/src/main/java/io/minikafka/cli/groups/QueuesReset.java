@@ -1,10 +1,8 @@
 package io.minikafka.cli.groups;
 
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.queues.QueueQuery;
-import io.minikafka.cli.terminal.Streams;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -19,22 +17,15 @@ import picocli.CommandLine.Parameters;
             "Shows the old and the new start offset of each partition, and asks for confirmation."
         },
         footer = {"Example, which skips all records:", "  mini-kafka queues reset mailers --to latest"})
-public final class QueuesReset implements Callable<Integer> {
+public final class QueuesReset extends ClientCommand {
     @Mixin
-    private CommonOptions common;
-
-    @Mixin
-    private final ResetOffsets reset;
+    private ResetOffsets reset;
 
     @Parameters(paramLabel = "GROUP", description = "Id of the share group.")
     private String groupId;
 
-    public QueuesReset(Streams streams) {
-        this.reset = new ResetOffsets(streams);
-    }
-
     @Override
     public Integer call() {
-        return reset.run(common, groupId, session -> Optional.of(QueueQuery.describe(session, groupId)));
+        return reset.run(streams, common, groupId, session -> Optional.of(QueueQuery.describe(session, groupId)));
     }
 }

@@ -38,8 +38,8 @@ import picocli.CommandLine.Option;
 
 /** The options and the work of the commands that change where a group reads. */
 final class ResetOffsets {
-    private final Streams streams;
-    private CommonOptions common; // these three are set by run
+    private Streams streams; // these four are set by run
+    private CommonOptions common;
     private String groupId;
     private Optional<DescribeQueues.Group> queue;
 
@@ -74,14 +74,15 @@ final class ResetOffsets {
         private Long shift;
     }
 
-    ResetOffsets(Streams streams) {
-        this.streams = streams;
-    }
-
     /** @param asQueue describes the group if it is a share group */
-    int run(CommonOptions options, String id, Function<Session, Optional<DescribeQueues.Group>> asQueue) {
-        common = options;
-        groupId = id;
+    int run(
+            Streams streams,
+            CommonOptions common,
+            String groupId,
+            Function<Session, Optional<DescribeQueues.Group>> asQueue) {
+        this.streams = streams;
+        this.common = common;
+        this.groupId = groupId;
         OffsetSpec spec = spec();
         try (Session session = new Session(common, AclOperation.READ)) {
             queue = asQueue.apply(session);

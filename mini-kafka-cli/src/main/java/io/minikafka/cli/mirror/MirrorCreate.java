@@ -1,11 +1,10 @@
 package io.minikafka.cli.mirror;
 
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.StartPlace;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Amount;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.mirror.CopiedGroup;
 import io.minikafka.common.mirror.CreatedMirror;
@@ -27,13 +26,8 @@ import picocli.CommandLine.Parameters;
         description =
                 "Begins to copy topics and the offsets of their groups, and shows the progress until the copy has caught up."
                         + " The topics are read-only until the mirror is promoted.")
-public final class MirrorCreate implements Runnable {
+public final class MirrorCreate extends ClientCommand {
     private static final String TIMES = "an age such as 2h or 7d, or a time such as 2026-01-31T12:00";
-
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
 
     @Mixin
     private SourceOptions source;
@@ -69,12 +63,8 @@ public final class MirrorCreate implements Runnable {
     @Option(names = "--no-wait", description = MirrorCommand.NO_WAIT)
     private boolean noWait;
 
-    public MirrorCreate(Streams streams) {
-        this.streams = streams;
-    }
-
     @Override
-    public void run() {
+    public Integer call() {
         if (!Stream.of(from.split(",")).allMatch(address -> address.trim().matches("[^/]+:\\d+"))) {
             throw CliException.usage("--from is '" + from + "'", "allowed: HOST:PORT, or several separated by commas");
         }
@@ -106,6 +96,7 @@ public final class MirrorCreate implements Runnable {
                 throw lacksTopics();
             }
         }
+        return ExitCode.OK;
     }
 
     /** The broker goes on with a request after the client has stopped waiting for it. */

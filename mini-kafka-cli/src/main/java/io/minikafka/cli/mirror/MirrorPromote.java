@@ -1,10 +1,9 @@
 package io.minikafka.cli.mirror;
 
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Confirmation;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.mirror.MirrorChange;
 import io.minikafka.common.mirror.MirrorChange.Action;
 import io.minikafka.common.mirror.MirrorDescription;
@@ -23,12 +22,8 @@ import picocli.CommandLine.Parameters;
         name = "promote",
         description = "Waits until everything is copied, and then makes the topics writable. Fails if there is an "
                 + "obstacle that you have to resolve. Stop the producers and consumers at the source first.")
-public final class MirrorPromote implements Runnable {
-    private final Streams streams;
+public final class MirrorPromote extends ClientCommand {
     private final Set<String> noted = new HashSet<>();
-
-    @Mixin
-    private CommonOptions common;
 
     @Option(
             names = "--force",
@@ -45,12 +40,8 @@ public final class MirrorPromote implements Runnable {
     @Parameters(paramLabel = "MIRROR", description = MirrorCommand.NAME)
     private String name;
 
-    public MirrorPromote(Streams streams) {
-        this.streams = streams;
-    }
-
     @Override
-    public void run() {
+    public Integer call() {
         try (Mirrors mirrors = new Mirrors(streams, common, "promote")) {
             MirrorDescription before = mirrors.get(name); // afterwards nobody knows the lags and the last contact
             if (force && !common.json()) {
@@ -65,7 +56,7 @@ public final class MirrorPromote implements Runnable {
             }
             if (consent.isDryRun()) {
                 preview(mirrors, before);
-                return;
+                return ExitCode.OK;
             }
             if (force && !before.state.hasEnded()) {
                 note(mirrors, before.missing);
@@ -78,6 +69,7 @@ public final class MirrorPromote implements Runnable {
                 reportEnd(mirrors, before, await(mirrors, before.state));
             }
         }
+        return ExitCode.OK;
     }
 
     /** Fails if the promotion would, as far as the mirror knows. */

@@ -1,13 +1,12 @@
 package io.minikafka.cli.perf;
 
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.ClientSettings;
-import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.records.OpenTransactions;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Progress;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.serialization.ByteArrayDeserializer;
@@ -18,7 +17,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,13 +24,8 @@ import picocli.CommandLine.Option;
 
 /** {@code perf consume}. */
 @Command(name = "consume", description = "Reads a topic as fast as possible, from its beginning to its current end.")
-public final class PerfConsume implements Callable<Integer> {
+public final class PerfConsume extends ClientCommand {
     private static final Duration POLL = Duration.ofSeconds(1);
-
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
 
     @Mixin
     private ClientSettings settings;
@@ -45,10 +38,6 @@ public final class PerfConsume implements Callable<Integer> {
             paramLabel = "N",
             description = "Reads at most N records. Default: all.")
     private Long records;
-
-    public PerfConsume(Streams streams) {
-        this.streams = streams;
-    }
 
     @Override
     public Integer call() {

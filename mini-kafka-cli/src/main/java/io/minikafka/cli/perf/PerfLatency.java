@@ -1,12 +1,11 @@
 package io.minikafka.cli.perf;
 
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.failure.Failures;
 import io.minikafka.cli.terminal.Progress;
 import io.minikafka.cli.terminal.Size;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.terminal.TextTable;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.acl.AclOperation;
@@ -22,7 +21,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import picocli.CommandLine.Command;
@@ -34,14 +32,9 @@ import picocli.CommandLine.Option;
         name = "latency",
         description =
                 "Writes one record at a time. Prints the time to its acknowledgement and to its arrival at a consumer.")
-public final class PerfLatency implements Callable<Integer> {
+public final class PerfLatency extends ClientCommand {
     private static final Duration POLL = Duration.ofMillis(100);
     private static final int WARM_UP_SHARE = 10;
-
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
 
     @Mixin
     private PerfTopic topic;
@@ -64,10 +57,6 @@ public final class PerfLatency implements Callable<Integer> {
 
     private final Latencies acknowledged = new Latencies();
     private final Latencies received = new Latencies();
-
-    public PerfLatency(Streams streams) {
-        this.streams = streams;
-    }
 
     @Override
     public Integer call() {

@@ -1,21 +1,19 @@
 package io.minikafka.cli.perf;
 
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.ClientSettings;
-import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.failure.Failures;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Progress;
 import io.minikafka.cli.terminal.Size;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.serialization.ByteArraySerializer;
 import io.minikafka.producer.MiniKafkaProducer;
 import io.minikafka.producer.ProducerConfig;
 import io.minikafka.producer.ProducerRecord;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -31,12 +29,7 @@ import picocli.CommandLine.Option;
             "Writes records as fast as possible or at a fixed rate. Prints throughput and latency.",
             "Latency is measured from a record's scheduled send time until its acknowledgement."
         })
-public final class PerfProduce implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
+public final class PerfProduce extends ClientCommand {
     @Mixin
     private ClientSettings settings;
 
@@ -68,10 +61,6 @@ public final class PerfProduce implements Callable<Integer> {
     private final Latencies latencies = new Latencies(); // the producer's thread writes until the flush
     private final AtomicLong written = new AtomicLong();
     private final AtomicReference<Exception> failure = new AtomicReference<>();
-
-    public PerfProduce(Streams streams) {
-        this.streams = streams;
-    }
 
     @Override
     public Integer call() {

@@ -1,12 +1,11 @@
 package io.minikafka.cli.queues;
 
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.cli.terminal.SafeText;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.api.CreateQueue;
 import io.minikafka.common.api.QueueDefaults;
 import io.minikafka.common.config.SettingText;
@@ -14,7 +13,6 @@ import io.minikafka.common.error.ErrorCode;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -30,12 +28,7 @@ import picocli.CommandLine.Parameters;
                     + "the given options and adds any missing queue configs; the records are kept."
         },
         footer = {"Example:", "  mini-kafka queues create mailers jobs --backoff 1s,10s,1m --deliveries 4"})
-public final class QueuesCreate implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
+public final class QueuesCreate extends ClientCommand {
     @Mixin
     private QueueOptions options;
 
@@ -64,10 +57,6 @@ public final class QueuesCreate implements Callable<Integer> {
 
     @Parameters(index = "1", paramLabel = "TOPIC", description = "The topic that producers write to.")
     private String topic;
-
-    public QueuesCreate(Streams streams) {
-        this.streams = streams;
-    }
 
     @Override
     public Integer call() {

@@ -1,11 +1,10 @@
 package io.minikafka.cli.queues;
 
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.records.ShownRecords;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.QueueHeaders;
 import io.minikafka.common.api.CountDeadLetters;
 import io.minikafka.common.api.LetterRange;
@@ -17,7 +16,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -34,12 +32,7 @@ import picocli.CommandLine.Parameters;
                     + "as consume does."
         },
         footer = {"Example:", "  mini-kafka queues dead-letters mailers --search 'disk quota'"})
-public final class QueuesDeadLetters implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
+public final class QueuesDeadLetters extends ClientCommand {
     @Mixin
     private LetterSelection selection;
 
@@ -53,10 +46,6 @@ public final class QueuesDeadLetters implements Callable<Integer> {
 
     @Parameters(paramLabel = "GROUP", description = "Id of the share group.")
     private String groupId;
-
-    public QueuesDeadLetters(Streams streams) {
-        this.streams = streams;
-    }
 
     @Override
     public Integer call() {

@@ -3,7 +3,7 @@ package io.minikafka.cli.queues;
 import io.minikafka.admin.ConfigChanges;
 import io.minikafka.admin.ConfigEntry;
 import io.minikafka.admin.Execution;
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.GroupDeletion;
 import io.minikafka.cli.connection.NameSelection;
 import io.minikafka.cli.connection.Session;
@@ -12,14 +12,12 @@ import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.cli.terminal.Interrupts;
 import io.minikafka.cli.terminal.SafeText;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.terminal.TextTable;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.DescribeQueues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -29,21 +27,12 @@ import picocli.CommandLine.Parameters;
         name = "delete",
         description = "Deletes share groups that have no workers, and their configs. Their topics remain, but no "
                 + "longer retain records for these groups. topics delete removes the topics.")
-public final class QueuesDelete implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
+public final class QueuesDelete extends ClientCommand {
     @Mixin
     private Confirmation consent;
 
     @Parameters(arity = "1..*", paramLabel = "GROUP", description = NameSelection.HELP)
     private List<String> words;
-
-    public QueuesDelete(Streams streams) {
-        this.streams = streams;
-    }
 
     @Override
     public Integer call() {

@@ -4,11 +4,10 @@ import io.minikafka.admin.ConfigEntry;
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.NameSelection;
 import io.minikafka.cli.connection.Session;
-import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.connection.SessionCommand;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Output;
 import io.minikafka.cli.terminal.SafeText;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.terminal.TextTable;
 import io.minikafka.common.QueueCount;
 import io.minikafka.common.api.DescribeQueues;
@@ -16,10 +15,8 @@ import io.minikafka.common.api.MemberName;
 import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code queues describe}. */
@@ -31,32 +28,20 @@ import picocli.CommandLine.Parameters;
                     + "and those under KEY for an earlier record with the same key. Records under DEAD wait to be "
                     + "copied to the dead-letter topic."
         })
-public final class QueuesDescribe implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
+public final class QueuesDescribe extends SessionCommand {
     @Parameters(arity = "1..*", paramLabel = "GROUP", description = NameSelection.HELP)
     private List<String> words;
 
-    public QueuesDescribe(Streams streams) {
-        this.streams = streams;
-    }
-
     @Override
-    public Integer call() {
-        try (Session session = new Session(common)) {
-            for (String id : NameSelection.names(words, "queue", () -> QueueQuery.ids(session))) {
-                DescribeQueues.Group group = QueueQuery.describe(session, id);
-                if (common.json()) {
-                    streams.out().json(group);
-                } else {
-                    print(session, common, group, streams.out());
-                }
+    protected void run(Session session) {
+        for (String id : NameSelection.names(words, "queue", () -> QueueQuery.ids(session))) {
+            DescribeQueues.Group group = QueueQuery.describe(session, id);
+            if (common.json()) {
+                streams.out().json(group);
+            } else {
+                print(session, common, group, streams.out());
             }
         }
-        return ExitCode.OK;
     }
 
     /** Prints a share group for people. */

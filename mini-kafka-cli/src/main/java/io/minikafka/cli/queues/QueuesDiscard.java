@@ -1,16 +1,14 @@
 package io.minikafka.cli.queues;
 
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.records.ShownRecords;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Confirmation;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.api.SettleDeadLetters;
 import io.minikafka.common.api.Settlement;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -28,12 +26,7 @@ import picocli.CommandLine.Parameters;
             "  mini-kafka queues discard mailers --at 0:7",
             "  mini-kafka queues discard mailers --where 'value.to == \"nobody\"' --dry-run"
         })
-public final class QueuesDiscard implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
+public final class QueuesDiscard extends ClientCommand {
     @Mixin
     private LetterSelection selection;
 
@@ -42,10 +35,6 @@ public final class QueuesDiscard implements Callable<Integer> {
 
     @Parameters(paramLabel = "GROUP", description = "Id of the share group.")
     private String groupId;
-
-    public QueuesDiscard(Streams streams) {
-        this.streams = streams;
-    }
 
     @Override
     public Integer call() {

@@ -1,54 +1,38 @@
 package io.minikafka.cli.queues;
 
-import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
-import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.connection.SessionCommand;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.SafeText;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.terminal.TextTable;
 import io.minikafka.common.QueueCount;
 import io.minikafka.common.api.DescribeQueues;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code queues list}. */
 @Command(name = "list", description = "Lists queues with their workers and unfinished records.")
-public final class QueuesList implements Callable<Integer> {
+public final class QueuesList extends SessionCommand {
     private static final QueueCount[] WAITING = {
         QueueCount.WAITING_BACKOFF, QueueCount.WAITING_DELAY, QueueCount.WAITING_KEY
     };
 
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
     @Option(names = "--names", description = "Prints only the group ids.")
     private boolean namesOnly;
 
-    public QueuesList(Streams streams) {
-        this.streams = streams;
-    }
-
     @Override
-    public Integer call() {
-        try (Session session = new Session(common)) {
-            List<String> ids = QueueQuery.ids(session);
-            if (namesOnly) {
-                ids.forEach(id -> streams.out().line(SafeText.of(id)));
-            } else if (common.json()) {
-                QueueQuery.find(session, ids).forEach(this::printJson);
-            } else if (ids.isEmpty()) {
-                streams.out().line(session.none("queues", "mini-kafka queues create GROUP TOPIC creates one"));
-            } else {
-                printTable(session, QueueQuery.find(session, ids));
-            }
+    protected void run(Session session) {
+        List<String> ids = QueueQuery.ids(session);
+        if (namesOnly) {
+            ids.forEach(id -> streams.out().line(SafeText.of(id)));
+        } else if (common.json()) {
+            QueueQuery.find(session, ids).forEach(this::printJson);
+        } else if (ids.isEmpty()) {
+            streams.out().line(session.none("queues", "mini-kafka queues create GROUP TOPIC creates one"));
+        } else {
+            printTable(session, QueueQuery.find(session, ids));
         }
-        return ExitCode.OK;
     }
 
     private void printTable(Session session, List<DescribeQueues.Group> groups) {

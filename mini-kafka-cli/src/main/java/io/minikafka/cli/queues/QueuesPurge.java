@@ -2,14 +2,13 @@ package io.minikafka.cli.queues;
 
 import io.minikafka.admin.Execution;
 import io.minikafka.admin.TopicDescription;
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.cli.terminal.SafeText;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.AlterOffsets;
 import io.minikafka.common.api.DescribeQueues;
@@ -20,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -32,21 +30,12 @@ import picocli.CommandLine.Parameters;
             "Drops the unfinished jobs of a queue, even while its workers run. Jobs that arrive after the preview stay.",
             "Running jobs continue, but are not retried. Dead letters and other groups keep their records."
         })
-public final class QueuesPurge implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
+public final class QueuesPurge extends ClientCommand {
     @Mixin
     private Confirmation consent;
 
     @Parameters(paramLabel = "GROUP", description = "Id of the share group.")
     private String groupId;
-
-    public QueuesPurge(Streams streams) {
-        this.streams = streams;
-    }
 
     @Override
     public Integer call() {

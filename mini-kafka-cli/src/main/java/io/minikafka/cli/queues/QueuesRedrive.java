@@ -1,13 +1,12 @@
 package io.minikafka.cli.queues;
 
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.ClientSettings;
-import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.records.ShownRecords;
 import io.minikafka.cli.terminal.Amount;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.Redrive;
 import io.minikafka.common.api.SettleDeadLetters;
 import io.minikafka.common.api.Settlement;
@@ -16,7 +15,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -38,13 +36,8 @@ import picocli.CommandLine.Parameters;
             "  mini-kafka queues redrive mailers --at 0:7",
             "  mini-kafka queues redrive mailers --search 'disk quota' --dry-run"
         })
-public final class QueuesRedrive implements Callable<Integer> {
+public final class QueuesRedrive extends ClientCommand {
     private static final String COMPRESSION = "compression.type";
-
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
 
     @Mixin
     private ClientSettings settings;
@@ -68,10 +61,6 @@ public final class QueuesRedrive implements Callable<Integer> {
 
     @Parameters(paramLabel = "GROUP", description = "Id of the share group.")
     private String groupId;
-
-    public QueuesRedrive(Streams streams) {
-        this.streams = streams;
-    }
 
     @Override
     public Integer call() {

@@ -4,18 +4,16 @@ import io.minikafka.admin.ConfigEntry;
 import io.minikafka.admin.Execution;
 import io.minikafka.admin.NewTopic;
 import io.minikafka.cli.configs.ConfigChange;
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.terminal.Confirmation;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.api.QueueDefaults;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -28,12 +26,7 @@ import picocli.CommandLine.Parameters;
         description =
                 "Changes the configs of a queue with immediate effect. configs show --group GROUP lists all configs.",
         footer = {"Example:", "  mini-kafka queues set mailers --lock 5m share.isolation.level=read_committed"})
-public final class QueuesSet implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
+public final class QueuesSet extends ClientCommand {
     @Mixin
     private QueueOptions options;
 
@@ -47,10 +40,6 @@ public final class QueuesSet implements Callable<Integer> {
 
     @Parameters(index = "1..*", paramLabel = "KEY=VALUE", description = "Any config of the group.")
     private List<String> words = new ArrayList<>();
-
-    public QueuesSet(Streams streams) {
-        this.streams = streams;
-    }
 
     @Override
     public Integer call() {

@@ -1,14 +1,13 @@
 package io.minikafka.cli.queues;
 
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.ClientSettings;
-import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.records.Decoder;
 import io.minikafka.cli.terminal.BrokenPipe;
 import io.minikafka.cli.terminal.Confirmation;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.config.DurationText;
 import io.minikafka.common.config.Key;
@@ -26,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Stack;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IParameterConsumer;
 import picocli.CommandLine.Mixin;
@@ -61,17 +59,13 @@ import picocli.CommandLine.Parameters;
             "  mini-kafka queues work mailers --decode --time-limit 5m --exec ./send.sh",
             "  mini-kafka queues work mailers --exec sh -c 'mail -s Hi \"$QUEUE_KEY\"'"
         })
-public final class QueuesWork implements Callable<Integer> {
+public final class QueuesWork extends ClientCommand {
     private static final Duration POLL = Duration.ofMillis(200);
 
     /** After so many polls without a job, the worker asks why. */
     private static final int IDLE_POLLS = 25;
 
-    private final Streams streams;
     private volatile boolean stopping; // written by the shutdown thread
-
-    @Mixin
-    private CommonOptions common;
 
     @Mixin
     private ClientSettings settings;
@@ -140,10 +134,6 @@ public final class QueuesWork implements Callable<Integer> {
             }
             option.setValue(all);
         }
-    }
-
-    public QueuesWork(Streams streams) {
-        this.streams = streams;
     }
 
     @Override

@@ -2,7 +2,7 @@ package io.minikafka.cli.quotas;
 
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
-import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.connection.SessionCommand;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.terminal.TextTable;
 import io.minikafka.common.acl.UserNames;
@@ -12,29 +12,15 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
 /** {@code quotas list}. */
 @Command(name = "list", description = "Lists the quotas of users and client ids.")
-public final class QuotasList implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
-    public QuotasList(Streams streams) {
-        this.streams = streams;
-    }
-
+public final class QuotasList extends SessionCommand {
     @Override
-    public Integer call() {
-        try (Session session = new Session(common)) {
-            String none = "no quotas: nobody is slowed down; mini-kafka quotas set --help shows how to set one";
-            print(streams, common, session.call(new DescribeQuotas.Request()).quotas, none);
-        }
-        return ExitCode.OK;
+    protected void run(Session session) {
+        String none = "no quotas: nobody is slowed down; mini-kafka quotas set --help shows how to set one";
+        print(streams, common, session.call(new DescribeQuotas.Request()).quotas, none);
     }
 
     static void print(Streams streams, CommonOptions common, List<DescribeQuotas.Quotas> quotas, String ifNone) {

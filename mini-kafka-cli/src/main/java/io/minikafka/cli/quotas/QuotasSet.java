@@ -1,16 +1,14 @@
 package io.minikafka.cli.quotas;
 
 import io.minikafka.cli.acls.KnownUsers;
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.config.SettingText;
 import io.minikafka.common.config.SizeText;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -25,13 +23,8 @@ import picocli.CommandLine.Parameters;
             "The broker throttles clients that exceed their quota."
         },
         footer = "Example: mini-kafka quotas set --user billing producer_byte_rate=1MB")
-public final class QuotasSet implements Callable<Integer> {
+public final class QuotasSet extends ClientCommand {
     private static final double TINY_PERCENTAGE = 0.1;
-
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
 
     @Mixin
     private QuotaTarget target;
@@ -41,10 +34,6 @@ public final class QuotasSet implements Callable<Integer> {
 
     @Parameters(arity = "1..*", paramLabel = "QUOTA=VALUE", description = "The new quotas.")
     private Map<String, String> quotas;
-
-    public QuotasSet(Streams streams) {
-        this.streams = streams;
-    }
 
     @Override
     public Integer call() {

@@ -1,25 +1,18 @@
 package io.minikafka.cli.quotas;
 
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Confirmation;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.api.AlterQuotas;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code quotas unset}. */
 @Command(name = "unset", description = "Removes quotas.")
-public final class QuotasUnset implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
+public final class QuotasUnset extends ClientCommand {
     @Mixin
     private QuotaTarget target;
 
@@ -31,10 +24,6 @@ public final class QuotasUnset implements Callable<Integer> {
             paramLabel = "QUOTA",
             description = "The names of the quotas, for example producer_byte_rate.")
     private List<String> quotas;
-
-    public QuotasUnset(Streams streams) {
-        this.streams = streams;
-    }
 
     @Override
     public Integer call() {

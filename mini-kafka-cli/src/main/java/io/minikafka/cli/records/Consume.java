@@ -1,8 +1,8 @@
 package io.minikafka.cli.records;
 
 import io.minikafka.admin.TopicPartitionInfo;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.ClientSettings;
-import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.NameSelection;
 import io.minikafka.cli.connection.PartitionNumber;
 import io.minikafka.cli.connection.Session;
@@ -13,7 +13,6 @@ import io.minikafka.cli.failure.Failures;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Interrupts;
 import io.minikafka.cli.terminal.Progress;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.topics.TopicSelection;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.acl.AclOperation;
@@ -30,7 +29,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -45,15 +43,11 @@ import picocli.CommandLine.Parameters;
             "A key or value that has a schema in the registry is printed as JSON.",
             "With --group it reads as a member of that group, and commits the offsets of the records that it has printed."
         })
-public final class Consume implements Callable<Integer> {
+public final class Consume extends ClientCommand {
     private static final String EARLIEST = "earliest";
 
-    private final Streams streams;
-    private final OpenTransactions transactions;
+    private OpenTransactions transactions;
     private final Map<TopicPartition, Long> starts = new HashMap<>(); // of the partitions that do not start at earliest
-
-    @Mixin
-    private CommonOptions common;
 
     @Mixin
     private ClientSettings settings;
@@ -122,13 +116,9 @@ public final class Consume implements Callable<Integer> {
             description = "Exits after N records.")
     private Long max;
 
-    public Consume(Streams streams) {
-        this.streams = streams;
-        this.transactions = new OpenTransactions(streams);
-    }
-
     @Override
     public Integer call() {
+        transactions = new OpenTransactions(streams);
         streams.interrupts().explain(Consume::stoppedBeforePrinting);
         String[] parts = (from == null ? EARLIEST : from).split("@", 2);
         Optional<PartitionOffsets> listed = PartitionOffsets.parse(parts[0], topics);

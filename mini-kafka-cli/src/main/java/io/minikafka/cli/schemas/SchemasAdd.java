@@ -1,12 +1,11 @@
 package io.minikafka.cli.schemas;
 
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Choice;
 import io.minikafka.cli.terminal.SafeText;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.formats.SchemaType;
 import io.minikafka.common.rpc.Json;
@@ -20,11 +19,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -37,18 +34,13 @@ import picocli.CommandLine.Parameters;
                     + "--proto-path, else from the latest version of the subject that has the import's name."
         },
         footer = "Example: mini-kafka schemas add orders-value order.avsc")
-public final class SchemasAdd implements Callable<Integer> {
+public final class SchemasAdd extends ClientCommand {
     private static final Map<String, SchemaType> ENDINGS =
             Map.of("avsc", SchemaType.AVRO, "proto", SchemaType.PROTOBUF, "json", SchemaType.JSON);
     private static final Pattern REFERENCE = Pattern.compile("([^=]+)=(.+):([^:]+)");
 
     private static final Pattern KEYWORD = Pattern.compile(
             "\"(\\$\\w+|type|properties|required|items|enum|const|(all|any|one)Of|not|if|pattern|(min|max)imum)\"\\s*:");
-
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
 
     @Parameters(index = "0", paramLabel = "SUBJECT", description = "The subject.")
     private String subject;
@@ -82,10 +74,6 @@ public final class SchemasAdd implements Callable<Integer> {
             description =
                     "Only tests whether the schema and its imports are valid and compatible, and adds nothing; the exit code is 1 if not.")
     private boolean check;
-
-    public SchemasAdd(Streams streams) {
-        this.streams = streams;
-    }
 
     @Override
     public Integer call() throws IOException {

@@ -1,19 +1,17 @@
 package io.minikafka.cli.schemas;
 
 import io.minikafka.admin.SchemaAdmin;
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.cli.terminal.SafeText;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.DeleteSchemas;
 import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.schema.SchemaOption;
 import io.minikafka.common.schema.SchemaVersion;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -25,12 +23,7 @@ import picocli.CommandLine.Parameters;
         name = "delete",
         description =
                 "Soft-deletes a version, or all versions of a subject. They are hidden then, but their records can still be decoded.")
-public final class SchemasDelete implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
+public final class SchemasDelete extends ClientCommand {
     @Mixin
     private Confirmation consent;
 
@@ -45,10 +38,6 @@ public final class SchemasDelete implements Callable<Integer> {
             description = "Deletes permanently, including soft-deleted versions. Records with a schema that no other "
                     + "subject has can no longer be decoded.")
     private boolean permanent;
-
-    public SchemasDelete(Streams streams) {
-        this.streams = streams;
-    }
 
     @Override
     public Integer call() {

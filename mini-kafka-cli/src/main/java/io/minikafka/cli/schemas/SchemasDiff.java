@@ -1,19 +1,16 @@
 package io.minikafka.cli.schemas;
 
-import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
+import io.minikafka.cli.connection.SessionCommand;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.SafeText;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.formats.ParsedSchema;
 import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.schema.SchemaVersion;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code schemas diff}. */
@@ -22,12 +19,7 @@ import picocli.CommandLine.Parameters;
         description = "Prints the lines in which two versions differ, and whether each version can read data "
                 + "written with the other.",
         footer = "Example: mini-kafka schemas diff orders-value 1 2")
-public final class SchemasDiff implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
+public final class SchemasDiff extends SessionCommand {
     @Parameters(index = "0", paramLabel = "SUBJECT", description = "The subject.")
     private String subject;
 
@@ -46,38 +38,30 @@ public final class SchemasDiff implements Callable<Integer> {
             description = "Another version. Default: ${DEFAULT-VALUE}.")
     private String to;
 
-    public SchemasDiff(Streams streams) {
-        this.streams = streams;
-    }
-
     @Override
-    public Integer call() {
-        try (Session session = new Session(common)) {
-            SchemaVersion after = Versions.get(session, subject, Versions.number(to));
-            SchemaVersion before =
-                    Versions.get(session, subject, from == null ? previous(session) : Versions.number(from));
-            ParsedSchemas parser = new ParsedSchemas(session);
-            ParsedSchema old = parser.parse(before).schema();
-            ParsedSchema changed = parser.parse(after).schema();
-            List<String> lines = LineDiff.of(lines(before), lines(after));
-            if (common.json()) {
-                streams.out()
-                        .json(JsonObject.EMPTY
-                                .with("subject", subject)
-                                .with("from", (long) before.version)
-                                .with("to", (long) after.version)
-                                .with("lines", lines)
-                                .with("backwardProblems", changed.whyNotReads(old))
-                                .with("forwardProblems", old.whyNotReads(changed)));
-            } else {
-                Stream.concat(Stream.of("--- " + before, "+++ " + after), lines.stream())
-                        .forEach(line -> Versions.print(streams.out(), line));
-                streams.out().line("");
-                printReads(after, before, changed.whyNotReads(old));
-                printReads(before, after, old.whyNotReads(changed));
-            }
+    protected void run(Session session) {
+        SchemaVersion after = Versions.get(session, subject, Versions.number(to));
+        SchemaVersion before = Versions.get(session, subject, from == null ? previous(session) : Versions.number(from));
+        ParsedSchemas parser = new ParsedSchemas(session);
+        ParsedSchema old = parser.parse(before).schema();
+        ParsedSchema changed = parser.parse(after).schema();
+        List<String> lines = LineDiff.of(lines(before), lines(after));
+        if (common.json()) {
+            streams.out()
+                    .json(JsonObject.EMPTY
+                            .with("subject", subject)
+                            .with("from", (long) before.version)
+                            .with("to", (long) after.version)
+                            .with("lines", lines)
+                            .with("backwardProblems", changed.whyNotReads(old))
+                            .with("forwardProblems", old.whyNotReads(changed)));
+        } else {
+            Stream.concat(Stream.of("--- " + before, "+++ " + after), lines.stream())
+                    .forEach(line -> Versions.print(streams.out(), line));
+            streams.out().line("");
+            printReads(after, before, changed.whyNotReads(old));
+            printReads(before, after, old.whyNotReads(changed));
         }
-        return ExitCode.OK;
     }
 
     private int previous(Session session) {

@@ -1,11 +1,9 @@
 package io.minikafka.cli.schemas;
 
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.ExitCode;
-import io.minikafka.cli.terminal.Streams;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -15,18 +13,9 @@ import picocli.CommandLine.Mixin;
         description =
                 "Prints all versions that this user may see, including soft-deleted ones, with their ids, guids and references, and all settings: one JSON object on each line.",
         footer = "Example: mini-kafka schemas export > schemas.jsonl")
-public final class SchemasExport implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
+public final class SchemasExport extends ClientCommand {
     @Mixin
     private OtherRegistry other;
-
-    public SchemasExport(Streams streams) {
-        this.streams = streams;
-    }
 
     @Override
     public Integer call() throws Exception {

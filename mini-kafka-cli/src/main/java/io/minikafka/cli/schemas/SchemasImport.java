@@ -1,12 +1,11 @@
 package io.minikafka.cli.schemas;
 
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.SafeText;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.schema.SchemaOption;
 import io.minikafka.common.schema.SubjectSettings;
@@ -15,7 +14,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -29,12 +27,7 @@ import picocli.CommandLine.Parameters;
                 + "references and settings. Changes nothing if an id or a version belongs to a different schema"
                 + " here. Skips versions that already exist, so it can be repeated.",
         footer = "Example: mini-kafka schemas import --from http://localhost:8081")
-public final class SchemasImport implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
+public final class SchemasImport extends ClientCommand {
     @Mixin
     private OtherRegistry other;
 
@@ -52,10 +45,6 @@ public final class SchemasImport implements Callable<Integer> {
             description = "Allows an id that was permanently deleted here to be reused for a different schema. Records "
                     + "that still have such an id are then decoded incorrectly.")
     private boolean force;
-
-    public SchemasImport(Streams streams) {
-        this.streams = streams;
-    }
 
     @Override
     public Integer call() throws Exception {

@@ -1,10 +1,9 @@
 package io.minikafka.cli.schemas;
 
 import io.minikafka.admin.SchemaAdmin;
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.ExitCode;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.terminal.TextTable;
 import io.minikafka.common.schema.SchemaOption;
 import io.minikafka.common.schema.SchemaVersion;
@@ -12,20 +11,13 @@ import io.minikafka.common.schema.SubjectSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code schemas list}. */
 @Command(name = "list", description = "Lists the subjects with their latest versions, or all versions of one subject.")
-public final class SchemasList implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
+public final class SchemasList extends ClientCommand {
     @Parameters(arity = "0..1", paramLabel = "SUBJECT", description = "Lists the versions of this subject.")
     private String subject;
 
@@ -34,10 +26,6 @@ public final class SchemasList implements Callable<Integer> {
 
     @Option(names = "--names", description = "Prints only the names of the subjects.")
     private boolean names;
-
-    public SchemasList(Streams streams) {
-        this.streams = streams;
-    }
 
     @Override
     public Integer call() {

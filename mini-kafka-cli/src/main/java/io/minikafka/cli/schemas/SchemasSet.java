@@ -1,11 +1,10 @@
 package io.minikafka.cli.schemas;
 
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Choice;
 import io.minikafka.cli.terminal.SafeText;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.api.DescribeSubjects;
 import io.minikafka.common.formats.CompatibilityPolicy;
 import io.minikafka.common.schema.Compatibility;
@@ -14,10 +13,8 @@ import io.minikafka.common.schema.SchemaOption;
 import io.minikafka.common.schema.SubjectSettings;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -28,13 +25,8 @@ import picocli.CommandLine.Parameters;
                 "Changes the compatibility level, the policy or the mode of a subject, or the global defaults, and prints"
                         + " the resulting settings.",
         footer = "Example: mini-kafka schemas set orders-value --compatibility full")
-public final class SchemasSet implements Callable<Integer> {
+public final class SchemasSet extends ClientCommand {
     private static final String DEFAULT = "default";
-
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
 
     @Parameters(
             arity = "0..1",
@@ -64,10 +56,6 @@ public final class SchemasSet implements Callable<Integer> {
 
     @Option(names = "--force", description = "Sets the mode import even if versions exist.")
     private boolean force;
-
-    public SchemasSet(Streams streams) {
-        this.streams = streams;
-    }
 
     @Override
     public Integer call() {

@@ -1,27 +1,19 @@
 package io.minikafka.cli.schemas;
 
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.SafeText;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.api.SchemaValidity;
 import io.minikafka.common.schema.SchemaVersion;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code schemas show}. */
 @Command(name = "show", description = "Prints the text of a schema. With --json, also its id, guid and references.")
-public final class SchemasShow implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
+public final class SchemasShow extends ClientCommand {
     @Parameters(index = "0", arity = "0..1", paramLabel = "SUBJECT", description = "The subject.")
     private String subject;
 
@@ -35,10 +27,6 @@ public final class SchemasShow implements Callable<Integer> {
 
     @Option(names = "--id", paramLabel = "N", description = "Finds the schema by its id instead.")
     private Integer id;
-
-    public SchemasShow(Streams streams) {
-        this.streams = streams;
-    }
 
     @Override
     public Integer call() {

@@ -1,12 +1,10 @@
 package io.minikafka.cli.setup;
 
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.schemas.InputFile;
 import io.minikafka.cli.terminal.Confirmation;
-import io.minikafka.cli.terminal.Streams;
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -22,12 +20,7 @@ import picocli.CommandLine.Parameters;
                     + " --dry-run, the exit code is 6 if there are differences. docs/guides/setup.md describes the file."
         },
         footer = "Example: mini-kafka apply kafka.yaml --dry-run")
-public final class ApplyCommand implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
+public final class ApplyCommand extends ClientCommand {
     @Mixin
     private Confirmation consent;
 
@@ -46,10 +39,6 @@ public final class ApplyCommand implements Callable<Integer> {
 
     @Parameters(paramLabel = "FILE", description = "The file, or - for standard input.")
     private String file;
-
-    public ApplyCommand(Streams streams) {
-        this.streams = streams;
-    }
 
     @Override
     public Integer call() throws IOException {

@@ -1,20 +1,17 @@
 package io.minikafka.cli.setup;
 
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.NameSelection;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.BrokenPipe;
 import io.minikafka.cli.terminal.SafeText;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.rpc.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code export}. */
@@ -26,12 +23,7 @@ import picocli.CommandLine.Option;
                     + " everything, the file says so, and apply --prune deletes no topics for other users."
         },
         footer = "Example: mini-kafka export > kafka.yaml")
-public final class ExportCommand implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
+public final class ExportCommand extends ClientCommand {
     @Option(
             names = "--only",
             split = ",",
@@ -52,10 +44,6 @@ public final class ExportCommand implements Callable<Integer> {
             paramLabel = "TOPIC",
             description = "Omits these topics, and keeps apply from pruning them. " + NameSelection.HELP)
     private List<String> excluded = List.of();
-
-    public ExportCommand(Streams streams) {
-        this.streams = streams;
-    }
 
     @Override
     public Integer call() {

@@ -1,27 +1,19 @@
 package io.minikafka.cli.tokens;
 
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.acl.UserNames;
 import io.minikafka.common.api.CreateToken;
 import io.minikafka.common.config.DurationText;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code tokens add}. */
 @Command(name = "add", description = "Creates a token with which a program logs in as a user, and prints it.")
-public final class TokensAdd implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
+public final class TokensAdd extends ClientCommand {
     @Option(
             names = "--expires",
             paramLabel = "TIME",
@@ -30,10 +22,6 @@ public final class TokensAdd implements Callable<Integer> {
 
     @Parameters(paramLabel = "USER", description = "The user who owns the token.")
     private String user;
-
-    public TokensAdd(Streams streams) {
-        this.streams = streams;
-    }
 
     @Override
     public Integer call() {

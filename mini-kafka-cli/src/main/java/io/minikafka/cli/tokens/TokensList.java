@@ -1,42 +1,26 @@
 package io.minikafka.cli.tokens;
 
-import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
-import io.minikafka.cli.failure.ExitCode;
-import io.minikafka.cli.terminal.Streams;
+import io.minikafka.cli.connection.SessionCommand;
 import io.minikafka.cli.terminal.TextTable;
 import io.minikafka.common.api.DescribeUsers;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
 /** {@code tokens list}. */
 @Command(name = "list", description = "Lists the tokens of all users, but not the secrets.")
-public final class TokensList implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
-    public TokensList(Streams streams) {
-        this.streams = streams;
-    }
-
+public final class TokensList extends SessionCommand {
     @Override
-    public Integer call() {
-        try (Session session = new Session(common)) {
-            List<DescribeUsers.User> users = session.call(new DescribeUsers.Request()).users;
-            if (common.json()) {
-                users.forEach(user -> user.tokens.forEach(token -> printJson(user, token)));
-            } else if (users.stream().allMatch(user -> user.tokens.isEmpty())) {
-                streams.out().line("no tokens yet; mini-kafka tokens add USER creates one");
-            } else {
-                printTable(users);
-            }
+    protected void run(Session session) {
+        List<DescribeUsers.User> users = session.call(new DescribeUsers.Request()).users;
+        if (common.json()) {
+            users.forEach(user -> user.tokens.forEach(token -> printJson(user, token)));
+        } else if (users.stream().allMatch(user -> user.tokens.isEmpty())) {
+            streams.out().line("no tokens yet; mini-kafka tokens add USER creates one");
+        } else {
+            printTable(users);
         }
-        return ExitCode.OK;
     }
 
     private void printJson(DescribeUsers.User user, DescribeUsers.Token token) {

@@ -1,52 +1,38 @@
 package io.minikafka.cli.tokens;
 
 import io.minikafka.cli.acls.LockoutGuard;
-import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
+import io.minikafka.cli.connection.SessionCommand;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.cli.terminal.SafeText;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.api.DeleteToken;
 import io.minikafka.common.api.DescribeUsers;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code tokens remove}. */
 @Command(name = "remove", description = "Removes a token: nobody can log in with it any more.")
-public final class TokensRemove implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
+public final class TokensRemove extends SessionCommand {
     @Mixin
     private Confirmation confirmation;
 
     @Parameters(paramLabel = "TOKEN", description = "The id of the token, as tokens list shows it.")
     private String id;
 
-    public TokensRemove(Streams streams) {
-        this.streams = streams;
-    }
-
     @Override
-    public Integer call() {
-        try (Session session = new Session(common)) {
-            new LockoutGuard(session, streams, LockoutGuard.Mode.of(false, confirmation.isDryRun()))
-                    .beforeRemovingToken(id);
-            if (confirmation.isDryRun()) {
-                say("token " + id + " of user " + owner(session) + " would be removed");
-            } else {
-                confirmation.ask(streams, "Remove token " + id + "?");
-                session.call(new DeleteToken.Request(id));
-                say("token " + id + " was removed");
-            }
+    protected void run(Session session) {
+        new LockoutGuard(session, streams, LockoutGuard.Mode.of(false, confirmation.isDryRun()))
+                .beforeRemovingToken(id);
+        if (confirmation.isDryRun()) {
+            say("token " + id + " of user " + owner(session) + " would be removed");
+        } else {
+            confirmation.ask(streams, "Remove token " + id + "?");
+            session.call(new DeleteToken.Request(id));
+            say("token " + id + " was removed");
         }
-        return ExitCode.OK;
     }
 
     private String owner(Session session) {

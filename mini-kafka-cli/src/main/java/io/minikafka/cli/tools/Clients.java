@@ -1,43 +1,27 @@
 package io.minikafka.cli.tools;
 
-import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
-import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.connection.SessionCommand;
 import io.minikafka.cli.terminal.Amount;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.terminal.TextTable;
 import io.minikafka.common.api.DescribeBroker;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
 /** {@code clients}. */
 @Command(
         name = "clients",
         description =
                 "Lists the open connections: the client and its version, the protocol, the address and the traffic.")
-public final class Clients implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
-    public Clients(Streams streams) {
-        this.streams = streams;
-    }
-
+public final class Clients extends SessionCommand {
     @Override
-    public Integer call() {
-        try (Session session = new Session(common)) {
-            List<DescribeBroker.Connection> connections = session.call(new DescribeBroker.Request()).connections;
-            if (common.json()) {
-                connections.forEach(streams.out()::json);
-            } else {
-                print(connections, System.currentTimeMillis());
-            }
+    protected void run(Session session) {
+        List<DescribeBroker.Connection> connections = session.call(new DescribeBroker.Request()).connections;
+        if (common.json()) {
+            connections.forEach(streams.out()::json);
+        } else {
+            print(connections, System.currentTimeMillis());
         }
-        return ExitCode.OK;
     }
 
     private void print(List<DescribeBroker.Connection> connections, long nowMs) {

@@ -1,7 +1,7 @@
 package io.minikafka.cli.tools;
 
 import io.minikafka.admin.MiniKafkaAdmin;
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.LocalBroker;
 import io.minikafka.cli.connection.PemText;
 import io.minikafka.cli.connection.Reach;
@@ -14,7 +14,6 @@ import io.minikafka.cli.failure.Failures;
 import io.minikafka.cli.failure.ShellWord;
 import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.cli.terminal.SafeText;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.users.PasswordInput;
 import io.minikafka.common.acl.UserNames;
 import io.minikafka.common.error.BrokerException;
@@ -32,7 +31,6 @@ import java.security.GeneralSecurityException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -48,12 +46,7 @@ import picocli.CommandLine.Spec;
                         + "automatically. If the broker has generated its own certificate, shows it first and asks "
                         + "whether to trust it.",
         footer = "Example: mini-kafka login --user ann -b broker.example.com:9092")
-public final class Login implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
+public final class Login extends ClientCommand {
     @Mixin
     private Confirmation confirmation;
 
@@ -93,10 +86,6 @@ public final class Login implements Callable<Integer> {
 
     @Spec
     private CommandSpec command;
-
-    public Login(Streams streams) {
-        this.streams = streams;
-    }
 
     @Override
     public Integer call() throws IOException, GeneralSecurityException, InterruptedException {

@@ -1,12 +1,11 @@
 package io.minikafka.cli.tools;
 
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.failure.Failures;
 import io.minikafka.cli.terminal.SafeText;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.api.ApiVersions;
 import io.minikafka.common.config.Nearest;
 import io.minikafka.common.error.BrokerException;
@@ -17,11 +16,9 @@ import io.minikafka.common.text.UserText;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IModelTransformer;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Parameters;
@@ -36,14 +33,9 @@ import picocli.CommandLine.Spec;
                     + " --json is set.",
             "Without METHOD it lists the methods of the broker. With METHOD, --help describes that method, and needs no broker."
         })
-public final class Rpc implements Callable<Integer> {
-    private final Streams streams;
-
+public final class Rpc extends ClientCommand {
     @Spec
     private CommandSpec spec;
-
-    @Mixin
-    private CommonOptions common;
 
     @Parameters(index = "0", arity = "0..1", paramLabel = "METHOD", description = "For example metadata.")
     private String method;
@@ -55,10 +47,6 @@ public final class Rpc implements Callable<Integer> {
             defaultValue = "{}",
             description = "A JSON object; - reads it from standard input. Default: ${DEFAULT-VALUE}.")
     private String params;
-
-    public Rpc(Streams streams) {
-        this.streams = streams;
-    }
 
     /** Leaves {@code --help} to {@link Rpc#call}, because the help depends on METHOD. */
     static final class OwnHelp implements IModelTransformer {

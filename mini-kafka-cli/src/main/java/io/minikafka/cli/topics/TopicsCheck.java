@@ -1,7 +1,7 @@
 package io.minikafka.cli.topics;
 
 import io.minikafka.cli.cluster.ClusterView;
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
@@ -9,7 +9,6 @@ import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Interrupts;
 import io.minikafka.cli.terminal.Progress;
 import io.minikafka.cli.terminal.SafeText;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.api.ApiVersions;
 import io.minikafka.common.api.CheckLog;
 import io.minikafka.common.api.DamagedOffsets;
@@ -27,9 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code topics check}. The command asks for each step, so the work ends with it. */
@@ -40,9 +37,8 @@ import picocli.CommandLine.Parameters;
                     + " A cluster repairs what is found. Brokers also do this slowly in the background.",
             "The exit code is 1 if a replica is damaged, reports a loss that was not dismissed, or could not be checked."
         })
-public final class TopicsCheck implements Callable<Integer> {
-    private final Streams streams;
-    private final Progress progress;
+public final class TopicsCheck extends ClientCommand {
+    private Progress progress;
     private final List<DamagedOffsets> found = new ArrayList<>();
     private final List<String> unchecked = new ArrayList<>();
     private final Set<Integer> cachingBrokers = new TreeSet<>();
@@ -52,19 +48,12 @@ public final class TopicsCheck implements Callable<Integer> {
     private long allBytes;
     private long checkedBytes;
 
-    @Mixin
-    private CommonOptions common;
-
     @Parameters(paramLabel = "TOPIC", arity = "0..*", description = "Default: all topics, including the internal ones.")
     private List<String> topics = List.of();
 
-    public TopicsCheck(Streams streams) {
-        this.streams = streams;
-        this.progress = new Progress(streams);
-    }
-
     @Override
     public Integer call() {
+        progress = new Progress(streams);
         Map<Integer, List<DescribeLogDirs.Partition>> replicas;
         try (Session session = new Session(common)) {
             topics.forEach(topic -> session.getOfTopic(

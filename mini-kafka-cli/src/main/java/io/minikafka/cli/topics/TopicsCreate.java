@@ -2,11 +2,10 @@ package io.minikafka.cli.topics;
 
 import io.minikafka.admin.Execution;
 import io.minikafka.admin.NewTopic;
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.SafeText;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.config.SettingText;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -14,21 +13,14 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code topics create}. */
 @Command(name = "create", description = "Creates topics.")
-public final class TopicsCreate implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
+public final class TopicsCreate extends ClientCommand {
     @Option(
             names = {"-p", "--partitions"},
             paramLabel = "N",
@@ -60,10 +52,6 @@ public final class TopicsCreate implements Callable<Integer> {
 
     @Parameters(arity = "1..*", paramLabel = "NAME", description = "Names of the new topics.")
     private List<String> topics;
-
-    public TopicsCreate(Streams streams) {
-        this.streams = streams;
-    }
 
     @Override
     public Integer call() {

@@ -3,14 +3,13 @@ package io.minikafka.cli.topics;
 import io.minikafka.admin.AdminResults;
 import io.minikafka.admin.LogDirDescription;
 import io.minikafka.admin.TopicDescription;
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.LossWarnings;
 import io.minikafka.cli.connection.NameSelection;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Confirmation;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.terminal.TextTable;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.DeleteTopics;
@@ -24,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -34,21 +32,12 @@ import picocli.CommandLine.Parameters;
         name = "delete",
         description = "Deletes topics and all their records. Only a backup can undo this: if the brokers have a"
                 + " bucket, it first saves to it, and prints the command that restores each topic.")
-public final class TopicsDelete implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
+public final class TopicsDelete extends ClientCommand {
     @Mixin
     private Confirmation consent;
 
     @Parameters(arity = "1..*", paramLabel = "TOPIC", description = NameSelection.HELP)
     private List<String> words;
-
-    public TopicsDelete(Streams streams) {
-        this.streams = streams;
-    }
 
     @Override
     public Integer call() {

@@ -6,14 +6,12 @@ import io.minikafka.admin.LogDescription;
 import io.minikafka.admin.LogDirDescription;
 import io.minikafka.admin.TopicDescription;
 import io.minikafka.admin.TopicPartitionInfo;
-import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.LostQuorum;
 import io.minikafka.cli.connection.NameSelection;
 import io.minikafka.cli.connection.Session;
-import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.connection.SessionCommand;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.SafeText;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.terminal.TextTable;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.config.SettingText;
@@ -23,10 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code topics describe}. */
@@ -34,50 +30,37 @@ import picocli.CommandLine.Parameters;
         name = "describe",
         description =
                 "Shows the configs that were set for topics, their partitions, and what holds the oldest record of each.")
-public final class TopicsDescribe implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
+public final class TopicsDescribe extends SessionCommand {
     @Parameters(arity = "1..*", paramLabel = "TOPIC", description = NameSelection.HELP)
     private List<String> words;
 
-    public TopicsDescribe(Streams streams) {
-        this.streams = streams;
-    }
-
     @Override
-    public Integer call() {
-        try (Session session = new Session(common)) {
-            for (String name : TopicSelection.names(session, words)) {
-                TopicDescription topic =
-                        session.getOfTopic(name, session.admin().describeTopic(name));
-                Map<TopicPartition, LogDescription> logs = session.getIfAllowed(
-                                session.admin().describeLogDirs(List.of(name)))
-                        .map(LogDirDescription::logs)
-                        .orElse(Map.of());
-                Optional<List<ConfigEntry>> set = session.getIfAllowed(
-                                session.admin().describeConfigs(name))
-                        .map(all -> all.stream()
-                                .filter(config -> config.source() == ConfigEntry.Source.TOPIC)
-                                .toList());
-                OldestRecords oldest = OldestRecords.of(session, topic);
-                if (common.json()) {
-                    printJson(topic, logs, set.orElse(List.of()), oldest);
-                } else {
-                    print(topic, logs, set, oldest);
-                    if (streams.out().isTerminal()) {
-                        TieredSizes.of(session, Set.of(name)).printTo(streams.out());
-                    }
-                    if (topic.partitions().stream().anyMatch(TopicsDescribe::lacksLeader)) {
-                        session.lostQuorum()
-                                .ifPresent(lost -> streams.out().line(lost.reason() + "; " + LostQuorum.REMEDY));
-                    }
+    protected void run(Session session) {
+        for (String name : TopicSelection.names(session, words)) {
+            TopicDescription topic = session.getOfTopic(name, session.admin().describeTopic(name));
+            Map<TopicPartition, LogDescription> logs = session.getIfAllowed(
+                            session.admin().describeLogDirs(List.of(name)))
+                    .map(LogDirDescription::logs)
+                    .orElse(Map.of());
+            Optional<List<ConfigEntry>> set = session.getIfAllowed(
+                            session.admin().describeConfigs(name))
+                    .map(all -> all.stream()
+                            .filter(config -> config.source() == ConfigEntry.Source.TOPIC)
+                            .toList());
+            OldestRecords oldest = OldestRecords.of(session, topic);
+            if (common.json()) {
+                printJson(topic, logs, set.orElse(List.of()), oldest);
+            } else {
+                print(topic, logs, set, oldest);
+                if (streams.out().isTerminal()) {
+                    TieredSizes.of(session, Set.of(name)).printTo(streams.out());
+                }
+                if (topic.partitions().stream().anyMatch(TopicsDescribe::lacksLeader)) {
+                    session.lostQuorum()
+                            .ifPresent(lost -> streams.out().line(lost.reason() + "; " + LostQuorum.REMEDY));
                 }
             }
         }
-        return ExitCode.OK;
     }
 
     private void print(

@@ -1,18 +1,15 @@
 package io.minikafka.cli.topics;
 
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.SafeText;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.api.DismissLosses;
 import io.minikafka.common.rpc.Json;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code topics dismiss-loss}. */
@@ -23,18 +20,9 @@ import picocli.CommandLine.Parameters;
             "Until then doctor, topics check and the metrics report a loss, also after a restart. This changes no records."
                     + " A broker that is down keeps its report."
         })
-public final class TopicsDismissLoss implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
+public final class TopicsDismissLoss extends ClientCommand {
     @Parameters(paramLabel = "TOPIC", arity = "0..*", description = "Default: all topics, including the internal ones.")
     private List<String> topics = List.of();
-
-    public TopicsDismissLoss(Streams streams) {
-        this.streams = streams;
-    }
 
     @Override
     public Integer call() {

@@ -1,14 +1,13 @@
 package io.minikafka.cli.topics;
 
 import io.minikafka.admin.Execution;
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.cli.terminal.SafeText;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.CheckLoss;
 import io.minikafka.common.api.Metadata;
@@ -18,7 +17,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -31,15 +29,10 @@ import picocli.CommandLine.Parameters;
             "Adds partitions to a topic. They cannot be removed again.",
             "New records of a key may go to another partition than its old records, so their order is not kept."
         })
-public final class TopicsGrow implements Callable<Integer> {
+public final class TopicsGrow extends ClientCommand {
     /** What more partitions mean for a compacted topic. */
     public static final String KEYS_MOVE =
             "keys move to other partitions for good, and new values and tombstones no longer replace their old values";
-
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
 
     @Option(
             names = {"-p", "--partitions"},
@@ -60,10 +53,6 @@ public final class TopicsGrow implements Callable<Integer> {
 
     @Parameters(paramLabel = "TOPIC", description = "The topic.")
     private String topic;
-
-    public TopicsGrow(Streams streams) {
-        this.streams = streams;
-    }
 
     @Override
     public Integer call() {

@@ -2,32 +2,23 @@ package io.minikafka.cli.topics;
 
 import io.minikafka.admin.LogDirDescription;
 import io.minikafka.admin.TopicListing;
-import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.NameSelection;
 import io.minikafka.cli.connection.Session;
-import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.connection.SessionCommand;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.SafeText;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.terminal.TextTable;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code topics list}. */
 @Command(name = "list", description = "Lists topics with their partitions, records and size on disk.")
-public final class TopicsList implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
+public final class TopicsList extends SessionCommand {
     @Option(names = "--internal", description = "Includes the broker's internal topics.")
     private boolean internal;
 
@@ -37,42 +28,33 @@ public final class TopicsList implements Callable<Integer> {
     @Parameters(arity = "0..*", paramLabel = "TOPIC", description = NameSelection.HELP + " Default: all topics.")
     private List<String> words = List.of();
 
-    public TopicsList(Streams streams) {
-        this.streams = streams;
-    }
-
     @Override
-    public Integer call() {
-        try (Session session = new Session(common)) {
-            CompletableFuture<LogDirDescription> asked = session.admin().describeLogDirs();
-            List<TopicListing> all = session.get(session.admin().listTopics());
-            checkNamesExist(session, all);
-            List<TopicListing> topics = all.stream()
-                    .filter(topic -> internal || !topic.isInternal() || words.contains(topic.name()))
-                    .filter(topic -> isSelected(topic.name()))
-                    .toList();
-            Optional<LogDirDescription> logs = session.getIfAllowed(asked);
-            if (common.json()) {
-                topics.forEach(topic -> printJson(topic, logs.map(known -> TopicSummary.of(topic.name(), known))));
-            } else if (namesOnly) {
-                topics.forEach(topic -> streams.out().line(SafeText.of(topic.name())));
-            } else if (topics.isEmpty()) {
-                streams.out()
-                        .line(
-                                words.isEmpty()
-                                        ? session.none("topics", "mini-kafka topics create NAME creates one")
-                                        : "no topic fits " + String.join(" ", words));
-            } else {
-                printTable(topics, logs);
-                if (streams.out().isTerminal()) {
-                    TieredSizes.of(
-                                    session,
-                                    topics.stream().map(TopicListing::name).collect(Collectors.toSet()))
-                            .printTo(streams.out());
-                }
+    protected void run(Session session) {
+        CompletableFuture<LogDirDescription> asked = session.admin().describeLogDirs();
+        List<TopicListing> all = session.get(session.admin().listTopics());
+        checkNamesExist(session, all);
+        List<TopicListing> topics = all.stream()
+                .filter(topic -> internal || !topic.isInternal() || words.contains(topic.name()))
+                .filter(topic -> isSelected(topic.name()))
+                .toList();
+        Optional<LogDirDescription> logs = session.getIfAllowed(asked);
+        if (common.json()) {
+            topics.forEach(topic -> printJson(topic, logs.map(known -> TopicSummary.of(topic.name(), known))));
+        } else if (namesOnly) {
+            topics.forEach(topic -> streams.out().line(SafeText.of(topic.name())));
+        } else if (topics.isEmpty()) {
+            streams.out()
+                    .line(
+                            words.isEmpty()
+                                    ? session.none("topics", "mini-kafka topics create NAME creates one")
+                                    : "no topic fits " + String.join(" ", words));
+        } else {
+            printTable(topics, logs);
+            if (streams.out().isTerminal()) {
+                TieredSizes.of(session, topics.stream().map(TopicListing::name).collect(Collectors.toSet()))
+                        .printTo(streams.out());
             }
         }
-        return ExitCode.OK;
     }
 
     private void checkNamesExist(Session session, List<TopicListing> all) {

@@ -1,6 +1,6 @@
 package io.minikafka.cli.topics;
 
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.connection.StartPlace;
 import io.minikafka.cli.failure.CliException;
@@ -9,7 +9,6 @@ import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Output;
 import io.minikafka.cli.terminal.Progress;
 import io.minikafka.cli.terminal.SafeText;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.api.DescribeTopicRestore;
 import io.minikafka.common.api.RestoreTopic;
 import io.minikafka.common.error.BrokerException;
@@ -22,10 +21,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -37,14 +34,9 @@ import picocli.CommandLine.Parameters;
                     + " of its groups. It overwrites no topic and moves no active group, and prints what is left to do.",
             "The brokers continue after Ctrl-C. Repeat the command to see the outcome, or to continue after a failure."
         })
-public final class TopicsRestore implements Callable<Integer> {
+public final class TopicsRestore extends ClientCommand {
     private static final String TIMES = "a time such as 2026-01-31T12:00:00Z or 2026-01-31T12:00 (in the time zone of"
             + " this machine), an age such as 30m or 2h, or latest";
-
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
 
     @Option(
             names = "--at",
@@ -71,10 +63,6 @@ public final class TopicsRestore implements Callable<Integer> {
 
     @Parameters(paramLabel = "TOPIC", description = "The name that the topic had at that time.")
     private String topic;
-
-    public TopicsRestore(Streams streams) {
-        this.streams = streams;
-    }
 
     @Override
     public Integer call() {

@@ -1,6 +1,6 @@
 package io.minikafka.cli.topics;
 
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.LossWarnings;
 import io.minikafka.cli.connection.NameSelection;
 import io.minikafka.cli.connection.Session;
@@ -8,7 +8,6 @@ import io.minikafka.cli.connection.StartPlace;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Confirmation;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.terminal.TextTable;
 import io.minikafka.cli.topics.TrimPlan.Cut;
 import io.minikafka.common.acl.AclOperation;
@@ -17,7 +16,6 @@ import io.minikafka.common.rpc.RpcError;
 import java.time.InstantSource;
 import java.time.ZoneId;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,12 +29,7 @@ import picocli.CommandLine.Parameters;
             "Deletes the oldest records of topics, which cannot be undone. The topics stay.",
             "Shows how many records each partition loses, and asks for confirmation."
         })
-public final class TopicsTrim implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
+public final class TopicsTrim extends ClientCommand {
     @Mixin
     private Confirmation consent;
 
@@ -56,10 +49,6 @@ public final class TopicsTrim implements Callable<Integer> {
 
     @Parameters(arity = "1..*", paramLabel = "TOPIC", description = NameSelection.HELP)
     private List<String> words;
-
-    public TopicsTrim(Streams streams) {
-        this.streams = streams;
-    }
 
     @Override
     public Integer call() {

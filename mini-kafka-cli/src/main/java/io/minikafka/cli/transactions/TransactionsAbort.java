@@ -1,19 +1,17 @@
 package io.minikafka.cli.transactions;
 
-import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.PartitionName;
 import io.minikafka.cli.connection.Session;
+import io.minikafka.cli.connection.SessionCommand;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.cli.terminal.SafeText;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.AbortTransaction;
 import io.minikafka.common.api.DescribeProducers;
 import io.minikafka.common.api.DescribeTransactions;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -27,12 +25,7 @@ import picocli.CommandLine.Parameters;
             "With --producer-id, writes the abort marker into one partition. The broker refuses that if "
                     + "the transaction belongs to a known transactional id."
         })
-public final class TransactionsAbort implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
+public final class TransactionsAbort extends SessionCommand {
     @Mixin
     private Confirmation consent;
 
@@ -47,22 +40,15 @@ public final class TransactionsAbort implements Callable<Integer> {
             description = "A transactional id; with --producer-id a partition, such as orders-0.")
     private String target;
 
-    public TransactionsAbort(Streams streams) {
-        this.streams = streams;
-    }
-
     @Override
-    public Integer call() {
-        try (Session session = new Session(common)) {
-            if (producerId == null) {
-                abortOfId(session);
-            } else {
-                TopicPartition partition = new PartitionName().convert(target);
-                String what = ofProducer(session, partition);
-                abort(what, () -> session.get(session.admin().abortTransaction(partition, producerId)));
-            }
+    protected void run(Session session) {
+        if (producerId == null) {
+            abortOfId(session);
+        } else {
+            TopicPartition partition = new PartitionName().convert(target);
+            String what = ofProducer(session, partition);
+            abort(what, () -> session.get(session.admin().abortTransaction(partition, producerId)));
         }
-        return ExitCode.OK;
     }
 
     private void abortOfId(Session session) {

@@ -1,41 +1,24 @@
 package io.minikafka.cli.transactions;
 
-import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
-import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.connection.SessionCommand;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.SafeText;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.terminal.TextTable;
 import io.minikafka.common.api.DescribeTransactions;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code transactions describe}. */
 @Command(name = "describe", description = "Shows the latest transactions of transactional ids, and their partitions.")
-public final class TransactionsDescribe implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
+public final class TransactionsDescribe extends SessionCommand {
     @Parameters(arity = "1..*", paramLabel = "ID", description = "Transactional ids.")
     private List<String> transactionalIds;
 
-    public TransactionsDescribe(Streams streams) {
-        this.streams = streams;
-    }
-
     @Override
-    public Integer call() {
-        try (Session session = new Session(common)) {
-            TransactionQuery.describe(session, transactionalIds)
-                    .forEach(common.json() ? streams.out()::json : this::print);
-        }
-        return ExitCode.OK;
+    protected void run(Session session) {
+        TransactionQuery.describe(session, transactionalIds).forEach(common.json() ? streams.out()::json : this::print);
     }
 
     private void print(DescribeTransactions.Transaction transaction) {

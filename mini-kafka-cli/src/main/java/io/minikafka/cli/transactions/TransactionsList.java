@@ -1,28 +1,20 @@
 package io.minikafka.cli.transactions;
 
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.SafeText;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.terminal.TextTable;
 import io.minikafka.common.api.ListTransactions;
 import io.minikafka.common.config.DurationText;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code transactions list}. */
 @Command(name = "list", description = "Lists transactional ids with the states of their latest transactions.")
-public final class TransactionsList implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
+public final class TransactionsList extends ClientCommand {
     @Option(
             names = "--open-for",
             paramLabel = "TIME",
@@ -31,10 +23,6 @@ public final class TransactionsList implements Callable<Integer> {
 
     @Option(names = "--names", description = "Prints only the transactional ids.")
     private boolean namesOnly;
-
-    public TransactionsList(Streams streams) {
-        this.streams = streams;
-    }
 
     @Override
     public Integer call() {

@@ -1,51 +1,35 @@
 package io.minikafka.cli.transactions;
 
-import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.PartitionName;
 import io.minikafka.cli.connection.Session;
-import io.minikafka.cli.failure.ExitCode;
-import io.minikafka.cli.terminal.Streams;
+import io.minikafka.cli.connection.SessionCommand;
 import io.minikafka.cli.terminal.TextTable;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.DescribeProducers;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code transactions producers}. */
 @Command(name = "producers", description = "Shows the producers that a partition knows, and their open transactions.")
-public final class TransactionsProducers implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
+public final class TransactionsProducers extends SessionCommand {
     @Parameters(
             paramLabel = "TOPIC-PARTITION",
             converter = PartitionName.class,
             description = "A partition, such as orders-0.")
     private TopicPartition partition;
 
-    public TransactionsProducers(Streams streams) {
-        this.streams = streams;
-    }
-
     @Override
-    public Integer call() {
-        try (Session session = new Session(common)) {
-            List<DescribeProducers.Producer> producers = TransactionQuery.producers(session, partition);
-            if (common.json()) {
-                producers.forEach(streams.out()::json);
-            } else if (producers.isEmpty()) {
-                streams.out().line("no idempotent or transactional producer has written to " + partition + " lately");
-            } else {
-                printTable(producers);
-            }
+    protected void run(Session session) {
+        List<DescribeProducers.Producer> producers = TransactionQuery.producers(session, partition);
+        if (common.json()) {
+            producers.forEach(streams.out()::json);
+        } else if (producers.isEmpty()) {
+            streams.out().line("no idempotent or transactional producer has written to " + partition + " lately");
+        } else {
+            printTable(producers);
         }
-        return ExitCode.OK;
     }
 
     private void printTable(List<DescribeProducers.Producer> producers) {

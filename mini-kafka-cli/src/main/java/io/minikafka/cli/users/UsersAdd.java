@@ -1,12 +1,11 @@
 package io.minikafka.cli.users;
 
 import io.minikafka.cli.acls.AclNames;
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.SafeText;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.AclPermission;
@@ -17,7 +16,6 @@ import io.minikafka.common.api.NewPassword;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -28,12 +26,7 @@ import picocli.CommandLine.Parameters;
         name = "add",
         description = "Adds a user, grants the permissions that the options name, and prints the password.",
         footer = "Example: mini-kafka users add billing --read 'orders*' --group billing")
-public final class UsersAdd implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
+public final class UsersAdd extends ClientCommand {
     @Mixin
     private PasswordInput password;
 
@@ -64,10 +57,6 @@ public final class UsersAdd implements Callable<Integer> {
 
     @Parameters(paramLabel = "USER", description = "The user name.")
     private String name;
-
-    public UsersAdd(Streams streams) {
-        this.streams = streams;
-    }
 
     @Override
     public Integer call() {

@@ -1,55 +1,39 @@
 package io.minikafka.cli.users;
 
-import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
-import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.connection.SessionCommand;
 import io.minikafka.cli.terminal.SafeText;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.terminal.TextTable;
 import io.minikafka.common.api.ConfiguredUser;
 import io.minikafka.common.api.DescribeUsers;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code users list}. */
 @Command(name = "list", description = "Lists the users.")
-public final class UsersList implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
+public final class UsersList extends SessionCommand {
     @Option(
             names = "--configured",
             description = "Lists the users from the configuration of the broker's listeners, such as a JAAS line, in"
                     + " place of the stored users.")
     private boolean configured;
 
-    public UsersList(Streams streams) {
-        this.streams = streams;
-    }
-
     @Override
-    public Integer call() {
-        try (Session session = new Session(common)) {
-            DescribeUsers.Result all = session.call(new DescribeUsers.Request());
-            if (configured) {
-                printConfigured(all.configuredUsers);
-            } else if (common.json()) {
-                all.users.forEach(streams.out()::json);
-            } else if (all.users.isEmpty() && all.configuredUsers.isEmpty()) {
-                streams.out().line("this broker has no users: nobody has to log in");
-            } else {
-                printTable(all.users);
-                mention(all.configuredUsers);
-            }
+    protected void run(Session session) {
+        DescribeUsers.Result all = session.call(new DescribeUsers.Request());
+        if (configured) {
+            printConfigured(all.configuredUsers);
+        } else if (common.json()) {
+            all.users.forEach(streams.out()::json);
+        } else if (all.users.isEmpty() && all.configuredUsers.isEmpty()) {
+            streams.out().line("this broker has no users: nobody has to log in");
+        } else {
+            printTable(all.users);
+            mention(all.configuredUsers);
         }
-        return ExitCode.OK;
     }
 
     /** On standard error, because scripts expect only stored users in the table. */

@@ -2,14 +2,13 @@ package io.minikafka.cli.users;
 
 import io.minikafka.cli.acls.AclText;
 import io.minikafka.cli.acls.LockoutGuard;
-import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.cli.terminal.SafeText;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.UserNames;
 import io.minikafka.common.api.DeleteUser;
@@ -17,7 +16,6 @@ import io.minikafka.common.api.DescribeUsers;
 import io.minikafka.common.config.Nearest;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -25,12 +23,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code users remove}. */
 @Command(name = "remove", description = "Removes a user, their tokens, and the ACLs that allow them something.")
-public final class UsersRemove implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
-
+public final class UsersRemove extends ClientCommand {
     @Mixin
     private Confirmation consent;
 
@@ -44,10 +37,6 @@ public final class UsersRemove implements Callable<Integer> {
 
     @Parameters(paramLabel = "USER", description = "The user name.")
     private String name;
-
-    public UsersRemove(Streams streams) {
-        this.streams = streams;
-    }
 
     @Override
     public Integer call() {
