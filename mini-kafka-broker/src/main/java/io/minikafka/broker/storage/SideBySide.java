@@ -19,12 +19,11 @@ public final class SideBySide {
 
     private SideBySide() {}
 
-    /** Uses threads of its own, whose work has ended when this returns. Throws the first failure. */
+    /** Uses threads of its own, whose work has ended when this returns or throws. Throws the first failure. */
     public static <T, R> List<R> map(String threadName, int threads, Collection<T> items, Function<T, R> work) {
         List<Callable<R>> tasks = new ArrayList<>();
         items.forEach(item -> tasks.add(() -> work.apply(item)));
-        ExecutorService pool = Executors.newFixedThreadPool(threads, task -> new Thread(task, threadName));
-        try {
+        try (ExecutorService pool = Executors.newFixedThreadPool(threads, task -> new Thread(task, threadName))) {
             List<R> results = new ArrayList<>();
             for (Future<R> future : pool.invokeAll(tasks)) {
                 results.add(future.get());
@@ -37,8 +36,6 @@ public final class SideBySide {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new BrokerException(ErrorCode.KAFKA_STORAGE_ERROR, threadName + " was interrupted", e);
-        } finally {
-            pool.shutdown();
         }
     }
 }
