@@ -130,7 +130,8 @@ public final class CommandJson {
             case MetadataCommand.UseFormat use -> out.writeNumberField("useFormat", use.format());
             case MetadataCommand.UseStreamsGroups _ -> out.writeBooleanField("useStreamsGroups", true);
             case MirrorCommand ofMirror -> MirrorJson.writeFields(out, ofMirror);
-            default -> throw new IllegalArgumentException("only a single broker has " + command);
+            case MetadataCommand.RemovePartitions _, MetadataCommand.BeginLeaderEpochs _ ->
+                throw new IllegalArgumentException("only a single broker has " + command);
         }
         out.writeEndObject();
     }

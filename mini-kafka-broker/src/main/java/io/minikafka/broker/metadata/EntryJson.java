@@ -87,45 +87,43 @@ public final class EntryJson {
     }
 
     private static void write(JsonGenerator out, MetadataChange change) throws IOException {
-        if (change instanceof PutTopic put) {
-            Json.writeObject(out, "putTopic", put.topic(), TopicJson::writeFields);
-        } else if (change instanceof RemoveTopic remove) {
-            out.writeStringField("removeTopic", remove.name());
-        } else if (change instanceof PutPartition put) {
-            out.writeObjectFieldStart("putPartition");
-            out.writeStringField("topic", put.id().topic());
-            out.writeNumberField("partition", put.id().partition());
-            TopicJson.writeFields(out, put.partition());
-            out.writeEndObject();
-        } else if (change instanceof MetadataChange.LeaveIsrs leave) {
-            out.writeNumberField("leaveIsrs", leave.broker());
-            Json.writeObjects(out, "topics", List.copyOf(leave.leaders().entrySet()), (json, topic) -> {
-                json.writeStringField("name", topic.getKey());
-                TopicJson.writeBrokers(json, "leaders", topic.getValue());
-            });
-        } else if (change instanceof PutBroker put) {
-            Json.writeObject(out, "putBroker", put.broker(), MetadataJson::writeFields);
-        } else if (change instanceof RemoveBroker remove) {
-            out.writeNumberField("removeBroker", remove.id());
-        } else if (change instanceof PutBrokerConfigs put) {
-            out.writeNumberField("putBrokerConfigs", put.broker());
-            TopicJson.writeConfigs(out, "configs", put.configs());
-        } else if (change instanceof PutGroupConfigs put) {
-            out.writeStringField("putGroupConfigs", put.group());
-            TopicJson.writeConfigs(out, "configs", put.configs());
-        } else if (change instanceof ChangeSecurity security) {
-            out.writeFieldName("security");
-            SecurityJson.write(out, security.change());
-        } else if (change instanceof PutNextProducerId put) {
-            out.writeNumberField("putNextProducerId", put.next());
-        } else if (change instanceof MetadataChange.PutMirror put) {
-            Json.writeObject(out, "putMirror", put.mirror(), MirrorJson::writeFields);
-        } else if (change instanceof MetadataChange.RemoveMirror remove) {
-            out.writeStringField("removeMirror", remove.name());
-        } else if (change instanceof MetadataChange.UseStreamsGroups) {
-            out.writeBooleanField("useStreamsGroups", true);
-        } else if (change instanceof MetadataChange.PutFormat put) {
-            out.writeNumberField("putFormat", put.format());
+        switch (change) {
+            case PutTopic put -> Json.writeObject(out, "putTopic", put.topic(), TopicJson::writeFields);
+            case RemoveTopic remove -> out.writeStringField("removeTopic", remove.name());
+            case PutPartition put -> {
+                out.writeObjectFieldStart("putPartition");
+                out.writeStringField("topic", put.id().topic());
+                out.writeNumberField("partition", put.id().partition());
+                TopicJson.writeFields(out, put.partition());
+                out.writeEndObject();
+            }
+            case MetadataChange.LeaveIsrs leave -> {
+                out.writeNumberField("leaveIsrs", leave.broker());
+                Json.writeObjects(out, "topics", List.copyOf(leave.leaders().entrySet()), (json, topic) -> {
+                    json.writeStringField("name", topic.getKey());
+                    TopicJson.writeBrokers(json, "leaders", topic.getValue());
+                });
+            }
+            case PutBroker put -> Json.writeObject(out, "putBroker", put.broker(), MetadataJson::writeFields);
+            case RemoveBroker remove -> out.writeNumberField("removeBroker", remove.id());
+            case PutBrokerConfigs put -> {
+                out.writeNumberField("putBrokerConfigs", put.broker());
+                TopicJson.writeConfigs(out, "configs", put.configs());
+            }
+            case PutGroupConfigs put -> {
+                out.writeStringField("putGroupConfigs", put.group());
+                TopicJson.writeConfigs(out, "configs", put.configs());
+            }
+            case ChangeSecurity security -> {
+                out.writeFieldName("security");
+                SecurityJson.write(out, security.change());
+            }
+            case PutNextProducerId put -> out.writeNumberField("putNextProducerId", put.next());
+            case MetadataChange.PutMirror put ->
+                Json.writeObject(out, "putMirror", put.mirror(), MirrorJson::writeFields);
+            case MetadataChange.RemoveMirror remove -> out.writeStringField("removeMirror", remove.name());
+            case MetadataChange.UseStreamsGroups _ -> out.writeBooleanField("useStreamsGroups", true);
+            case MetadataChange.PutFormat put -> out.writeNumberField("putFormat", put.format());
         }
     }
 }

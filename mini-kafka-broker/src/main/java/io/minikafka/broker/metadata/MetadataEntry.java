@@ -41,41 +41,36 @@ public record MetadataEntry(long base, List<MetadataChange> changes) {
         Map<String, List<PartitionImage>> changed = new TreeMap<>(); // copied once, however many partitions change
         Map<String, Map<String, String>> ofGroups = new TreeMap<>();
         for (MetadataChange change : changes) {
-            if (change instanceof PutTopic put) {
-                topics.put(put.topic().name(), put.topic());
-                changed.remove(put.topic().name());
-            } else if (change instanceof RemoveTopic remove) {
-                topics.remove(remove.name());
-                changed.remove(remove.name());
-            } else if (change instanceof PutPartition put) {
-                changed.computeIfAbsent(
-                                put.id().topic(),
-                                topic -> new ArrayList<>(topics.get(topic).replicas()))
-                        .set(put.id().partition(), put.partition());
-            } else if (change instanceof MetadataChange.LeaveIsrs leave) {
-                topics.forEach((name, topic) ->
-                        leave.applyTo(name, changed.computeIfAbsent(name, same -> new ArrayList<>(topic.replicas()))));
-            } else if (change instanceof PutBroker put) {
-                brokers.put(put.broker().id(), put.broker());
-            } else if (change instanceof RemoveBroker remove) {
-                brokers.remove(remove.id());
-                configs = configs.with(remove.id(), Map.of());
-            } else if (change instanceof PutBrokerConfigs put) {
-                configs = configs.with(put.broker(), put.configs());
-            } else if (change instanceof PutGroupConfigs put) {
-                ofGroups.put(put.group(), put.configs());
-            } else if (change instanceof ChangeSecurity next) {
-                security = next.change().applyTo(security);
-            } else if (change instanceof PutNextProducerId put) {
-                nextProducerId = put.next();
-            } else if (change instanceof MetadataChange.PutMirror put) {
-                mirrors.put(put.mirror().name(), put.mirror());
-            } else if (change instanceof MetadataChange.RemoveMirror remove) {
-                mirrors.remove(remove.name());
-            } else if (change instanceof MetadataChange.PutFormat put) {
-                format = Math.max(format, put.format());
-            } else if (change instanceof MetadataChange.UseStreamsGroups) {
-                mayHaveStreamsGroups = true;
+            switch (change) {
+                case PutTopic put -> {
+                    topics.put(put.topic().name(), put.topic());
+                    changed.remove(put.topic().name());
+                }
+                case RemoveTopic remove -> {
+                    topics.remove(remove.name());
+                    changed.remove(remove.name());
+                }
+                case PutPartition put ->
+                    changed.computeIfAbsent(
+                                    put.id().topic(),
+                                    topic -> new ArrayList<>(topics.get(topic).replicas()))
+                            .set(put.id().partition(), put.partition());
+                case MetadataChange.LeaveIsrs leave ->
+                    topics.forEach((name, topic) -> leave.applyTo(
+                            name, changed.computeIfAbsent(name, same -> new ArrayList<>(topic.replicas()))));
+                case PutBroker put -> brokers.put(put.broker().id(), put.broker());
+                case RemoveBroker remove -> {
+                    brokers.remove(remove.id());
+                    configs = configs.with(remove.id(), Map.of());
+                }
+                case PutBrokerConfigs put -> configs = configs.with(put.broker(), put.configs());
+                case PutGroupConfigs put -> ofGroups.put(put.group(), put.configs());
+                case ChangeSecurity next -> security = next.change().applyTo(security);
+                case PutNextProducerId put -> nextProducerId = put.next();
+                case MetadataChange.PutMirror put -> mirrors.put(put.mirror().name(), put.mirror());
+                case MetadataChange.RemoveMirror remove -> mirrors.remove(remove.name());
+                case MetadataChange.PutFormat put -> format = Math.max(format, put.format());
+                case MetadataChange.UseStreamsGroups _ -> mayHaveStreamsGroups = true;
             }
         }
         changed.forEach(

@@ -227,70 +227,81 @@ final class MirrorJson {
 
     static void writeFields(JsonGenerator out, MirrorCommand command) throws IOException {
         out.writeStringField("mirror", command.mirror());
-        if (command instanceof MirrorCommand.OfTopic ofTopic) {
-            writeTopicFields(out, ofTopic);
-        } else if (command instanceof MirrorCommand.Create create) {
-            out.writeStringField("action", "create");
-            out.writeNumberField("firstProducerId", create.firstProducerId());
-            Json.writeObject(out, "created", create.created(), MirrorJson::writeFields);
-        } else if (command instanceof MirrorCommand.ChangeState change) {
-            out.writeStringField("action", "changeState");
-            out.writeNumberField("seenChangedMs", change.seenChangedMs());
-            writeState(out, change.next(), change.forced(), change.deleteWhenDone());
-            out.writeNumberField("nowMs", change.nowMs());
-            if (!change.left().isEmpty()) {
-                writeStrings(out, "left", change.left());
+        switch (command) {
+            case MirrorCommand.OfTopic ofTopic -> writeTopicFields(out, ofTopic);
+            case MirrorCommand.Create create -> {
+                out.writeStringField("action", "create");
+                out.writeNumberField("firstProducerId", create.firstProducerId());
+                Json.writeObject(out, "created", create.created(), MirrorJson::writeFields);
             }
-        } else if (command instanceof MirrorCommand.Reconfigure change) {
-            out.writeStringField("action", "reconfigure");
-            if (change.sourceConfig().isPresent()) {
-                TopicJson.writeConfigs(out, SOURCE_CONFIG, change.sourceConfig().get());
+            case MirrorCommand.ChangeState change -> {
+                out.writeStringField("action", "changeState");
+                out.writeNumberField("seenChangedMs", change.seenChangedMs());
+                writeState(out, change.next(), change.forced(), change.deleteWhenDone());
+                out.writeNumberField("nowMs", change.nowMs());
+                if (!change.left().isEmpty()) {
+                    writeStrings(out, "left", change.left());
+                }
             }
-            if (change.bytesPerSecond().isPresent()) {
-                out.writeNumberField("bytesPerSecond", change.bytesPerSecond().getAsLong());
+            case MirrorCommand.Reconfigure change -> {
+                out.writeStringField("action", "reconfigure");
+                if (change.sourceConfig().isPresent()) {
+                    TopicJson.writeConfigs(
+                            out, SOURCE_CONFIG, change.sourceConfig().get());
+                }
+                if (change.bytesPerSecond().isPresent()) {
+                    out.writeNumberField(
+                            "bytesPerSecond", change.bytesPerSecond().getAsLong());
+                }
             }
-        } else if (command instanceof MirrorCommand.Finish finish) {
-            out.writeStringField("action", "finish");
-            out.writeNumberField("createdMs", finish.createdMs());
-            out.writeNumberField("nowMs", finish.nowMs());
-        } else if (command instanceof MirrorCommand.Remember remember) {
-            out.writeStringField("action", "remember");
-            writeFingerprints(out, remember.kind(), remember.fingerprints());
-        } else if (command instanceof MirrorCommand.Leave leave) {
-            out.writeStringField("action", "leave");
-            out.writeNumberField("createdMs", leave.createdMs());
-            writeStrings(out, "left", leave.sentences());
-        } else if (command instanceof MirrorCommand.ListTopics list) {
-            out.writeStringField("action", "listTopics");
-            out.writeNumberField("createdMs", list.createdMs());
-            list.topics().addTo(JsonObject.EMPTY).writeFields(out);
-        } else if (command instanceof MirrorCommand.Remove) {
-            out.writeStringField("action", "remove");
+            case MirrorCommand.Finish finish -> {
+                out.writeStringField("action", "finish");
+                out.writeNumberField("createdMs", finish.createdMs());
+                out.writeNumberField("nowMs", finish.nowMs());
+            }
+            case MirrorCommand.Remember remember -> {
+                out.writeStringField("action", "remember");
+                writeFingerprints(out, remember.kind(), remember.fingerprints());
+            }
+            case MirrorCommand.Leave leave -> {
+                out.writeStringField("action", "leave");
+                out.writeNumberField("createdMs", leave.createdMs());
+                writeStrings(out, "left", leave.sentences());
+            }
+            case MirrorCommand.ListTopics list -> {
+                out.writeStringField("action", "listTopics");
+                out.writeNumberField("createdMs", list.createdMs());
+                list.topics().addTo(JsonObject.EMPTY).writeFields(out);
+            }
+            case MirrorCommand.Remove _ -> out.writeStringField("action", "remove");
         }
     }
 
     private static void writeTopicFields(JsonGenerator out, MirrorCommand.OfTopic command) throws IOException {
         out.writeStringField("topic", command.name());
         out.writeStringField("topicId", command.topicId());
-        if (command instanceof MirrorCommand.Mark mark) {
-            out.writeStringField("action", "mark");
-            out.writeStringField("sourceTopicId", mark.sourceTopicId());
-            out.writeNumberField("initialPartitions", mark.initialPartitions());
-        } else if (command instanceof MirrorCommand.Confirm) {
-            out.writeStringField("action", "confirm");
-        } else if (command instanceof MirrorCommand.Release) {
-            out.writeStringField("action", "release");
-        } else if (command instanceof MirrorCommand.Follow follow) {
-            out.writeStringField("action", "follow");
-            out.writeNumberField("partitions", follow.partitions());
-            out.writeNumberField("initialPartitions", follow.initialPartitions());
-            TopicJson.writeConfigs(out, "configs", follow.configs());
-        } else if (command instanceof MirrorCommand.Advance advance) {
-            out.writeStringField("action", "advance");
-            writeProgress(out, advance.progress());
-        } else if (command instanceof MirrorCommand.Stop stop) {
-            out.writeStringField("action", "stop");
-            writeStopped(out, stop.reasons());
+        switch (command) {
+            case MirrorCommand.Mark mark -> {
+                out.writeStringField("action", "mark");
+                out.writeStringField("sourceTopicId", mark.sourceTopicId());
+                out.writeNumberField("initialPartitions", mark.initialPartitions());
+            }
+            case MirrorCommand.Confirm _ -> out.writeStringField("action", "confirm");
+            case MirrorCommand.Release _ -> out.writeStringField("action", "release");
+            case MirrorCommand.Follow follow -> {
+                out.writeStringField("action", "follow");
+                out.writeNumberField("partitions", follow.partitions());
+                out.writeNumberField("initialPartitions", follow.initialPartitions());
+                TopicJson.writeConfigs(out, "configs", follow.configs());
+            }
+            case MirrorCommand.Advance advance -> {
+                out.writeStringField("action", "advance");
+                writeProgress(out, advance.progress());
+            }
+            case MirrorCommand.Stop stop -> {
+                out.writeStringField("action", "stop");
+                writeStopped(out, stop.reasons());
+            }
         }
     }
 }

@@ -114,34 +114,38 @@ public final class SecurityJson {
 
     public static void write(JsonGenerator out, SecurityChange change) throws IOException {
         out.writeStartObject();
-        if (change instanceof PutUser put) {
-            out.writeFieldName("putUser");
-            write(out, put.user());
-            out.writeNumberField("replaces", put.replaces());
-            writeAcls(out, put.acls());
-        } else if (change instanceof RemoveUser remove) {
-            out.writeStringField("removeUser", remove.name());
-        } else if (change instanceof PutToken put) {
-            out.writeFieldName("putToken");
-            write(out, put.token());
-        } else if (change instanceof RemoveToken remove) {
-            out.writeStringField("removeToken", remove.id());
-        } else if (change instanceof PutAcls put) {
-            out.writeObjectFieldStart("putAcls");
-            writeAcls(out, put.acls());
-            out.writeEndObject();
-        } else if (change instanceof RemoveAcls remove) {
-            out.writeObjectFieldStart("removeAcls");
-            writeAcls(out, remove.acls());
-            out.writeEndObject();
-        } else if (change instanceof ChangeQuotas quotas) {
-            out.writeFieldName("putQuotas");
-            write(out, quotas.entity(), quotas.quotas());
-        } else if (change instanceof SecurityChange.LogOut logOut) {
-            out.writeFieldName("logOut");
-            write(out, logOut.session());
-        } else if (change instanceof PutCookieKey put) {
-            out.writeStringField("putCookieKey", put.key());
+        switch (change) {
+            case PutUser put -> {
+                out.writeFieldName("putUser");
+                write(out, put.user());
+                out.writeNumberField("replaces", put.replaces());
+                writeAcls(out, put.acls());
+            }
+            case RemoveUser remove -> out.writeStringField("removeUser", remove.name());
+            case PutToken put -> {
+                out.writeFieldName("putToken");
+                write(out, put.token());
+            }
+            case RemoveToken remove -> out.writeStringField("removeToken", remove.id());
+            case PutAcls put -> {
+                out.writeObjectFieldStart("putAcls");
+                writeAcls(out, put.acls());
+                out.writeEndObject();
+            }
+            case RemoveAcls remove -> {
+                out.writeObjectFieldStart("removeAcls");
+                writeAcls(out, remove.acls());
+                out.writeEndObject();
+            }
+            case ChangeQuotas quotas -> {
+                out.writeFieldName("putQuotas");
+                write(out, quotas.entity(), quotas.quotas());
+            }
+            case SecurityChange.LogOut logOut -> {
+                out.writeFieldName("logOut");
+                write(out, logOut.session());
+            }
+            case PutCookieKey put -> out.writeStringField("putCookieKey", put.key());
         }
         out.writeEndObject();
     }

@@ -1,8 +1,12 @@
 package io.minikafka.broker.cluster.controller;
 
+import io.minikafka.broker.metadata.BrokerConfigs;
+import io.minikafka.broker.metadata.DeadLetterSources;
+import io.minikafka.broker.metadata.FinishRestore;
 import io.minikafka.broker.metadata.MetadataCommand;
 import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataImage;
+import io.minikafka.broker.metadata.MirrorCommand;
 import io.minikafka.broker.metadata.TopicImage;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -12,33 +16,47 @@ final class Commands {
     private Commands() {}
 
     static void apply(MetadataCommand command, Draft draft) {
-        if (command instanceof MetadataCommand.UseFormat use) {
-            if (use.format()
-                    > draft.formatInUse()) { // after a full stop, brokers are still registered with their old formats
-                MetadataFormat.requireAll(draft.brokers(), use.format());
+        switch (command) {
+            case MetadataCommand.UseFormat use -> useFormat(use.format(), draft);
+            case MetadataCommand.ChangeSecurity security -> draft.change(security.change());
+            case MetadataCommand.AlterBrokerConfigs alter -> {
+                BrokerConfigs configs = alter.applyTo(draft.image()).brokerConfigs();
+                draft.putConfigs(alter.broker(), configs.of(alter.broker()));
+                reviewEligible(name -> true, draft);
             }
-            draft.useFormat(use.format());
-            return;
+            case MetadataCommand.AlterGroupConfigs alter ->
+                draft.putConfigs(alter.group(), alter.applyTo(draft.image()).groupConfigs());
+            case MetadataCommand.UseStreamsGroups _ -> draft.useStreamsGroups();
+            case MetadataCommand.CreateTopic _,
+                    MetadataCommand.CreatePartitions _,
+                    MetadataCommand.RemovePartitions _,
+                    MetadataCommand.AlterConfigs _,
+                    MetadataCommand.DeleteTopic _,
+                    FinishRestore _,
+                    DeadLetterSources.Add _,
+                    MirrorCommand.OfTopic _ -> changeTopic(command, draft);
+            case MetadataCommand.ReserveProducerIds _, MetadataCommand.BeginLeaderEpochs _, MirrorCommand _ -> {
+                MetadataImage after = command.applyTo(draft.image());
+                draft.setNextProducerId(after.nextProducerId());
+                draft.setMirrors(after.mirrors());
+                putChangedTopics(after, draft); // those that a mirror has released
+            }
         }
-        if (command instanceof MetadataCommand.ChangeSecurity security) {
-            draft.change(security.change());
-            return;
+    }
+
+    private static void useFormat(int format, Draft draft) {
+        // After a full stop, brokers are still registered with their old formats.
+        if (format > draft.formatInUse()) {
+            MetadataFormat.requireAll(draft.brokers(), format);
         }
+        draft.useFormat(format);
+    }
+
+    private static void changeTopic(MetadataCommand command, Draft draft) {
         MetadataImage before = draft.image();
         MetadataImage after = command.applyTo(before);
         Optional<TopicImage> topic = after.topic(command.name());
-        if (command instanceof MetadataCommand.AlterBrokerConfigs alter) {
-            draft.putConfigs(alter.broker(), after.brokerConfigs().of(alter.broker()));
-            reviewEligible(name -> true, draft);
-        } else if (command instanceof MetadataCommand.AlterGroupConfigs alter) {
-            draft.putConfigs(alter.group(), after.groupConfigs());
-        } else if (command instanceof MetadataCommand.UseStreamsGroups) {
-            draft.useStreamsGroups();
-        } else if (command.name().isEmpty()) {
-            draft.setNextProducerId(after.nextProducerId());
-            draft.setMirrors(after.mirrors());
-            putChangedTopics(after, draft); // those that a mirror has released
-        } else if (topic.isPresent()) {
+        if (topic.isPresent()) {
             draft.put(Placement.place(topic.get(), draft));
             leaveOutInactive(command.name(), draft);
             reviewEligible(command.name()::equals, draft);
