@@ -5,18 +5,14 @@ import io.minikafka.benchmarks.result.Goal;
 import io.minikafka.benchmarks.result.Metric;
 import io.minikafka.benchmarks.system.Home;
 import io.minikafka.benchmarks.system.Server;
-import io.minikafka.broker.tls.MadeCertificate;
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.RunnerException;
@@ -67,29 +63,12 @@ final class SecurityBenchmark implements Benchmark {
 
     @Override
     public void prepare(Stand stand) throws Exception {
-        MadeCertificate.in(stand.folder(), Set.of(), Optional.empty());
-        Path certificate = stand.folder().resolve("broker.pem");
-        Path keystore = Files.writeString(
-                stand.folder().resolve("keystore.pem"),
-                Files.readString(stand.folder().resolve("broker.key")) + Files.readString(certificate));
-        Map<String, String> trust =
-                Map.of("ssl.truststore.type", "PEM", "ssl.truststore.location", certificate.toString());
-        Map<String, String> clients = new HashMap<>(trust);
-        clients.put("security.protocol", "SSL");
-        Map<String, String> tls = new HashMap<>(trust); // Kafka's broker also connects to itself
-        tls.put("ssl.keystore.type", "PEM");
-        tls.put("ssl.keystore.location", keystore.toString());
-        tls.putAll(
-                stand.ours()
-                        ? Map.of("tls", "on")
-                        : Map.of(
-                                "listener.security.protocol.map", "PLAINTEXT:SSL,CONTROLLER:PLAINTEXT",
-                                "inter.broker.listener.name", "PLAINTEXT"));
+        TlsSettings tls = TlsSettings.of(stand);
 
         start(stand, PLAIN, Map.of(), Stand.HEAP, Map.of());
-        start(stand, JAVA, tls, Stand.HEAP, clients);
+        start(stand, JAVA, tls.broker(), Stand.HEAP, tls.clients());
         if (stand.ours()) {
-            start(stand, TCNATIVE, tls, withTcnative(), clients);
+            start(stand, TCNATIVE, tls.broker(), withTcnative(), tls.clients());
         }
     }
 

@@ -1,6 +1,7 @@
 package io.minikafka.benchmarks.worker;
 
 import java.util.Map;
+import java.util.concurrent.Future;
 
 /** The clients of one system. The interface is thin, so that it does not influence the results. */
 interface Clients {
@@ -20,12 +21,18 @@ interface Clients {
 
     Wire wire();
 
-    void createTopic(String address, String topic, int partitions, Map<String, String> configs);
+    default void createTopic(String address, String topic, int partitions, Map<String, String> configs) {
+        createTopic(address, Map.of(), topic, partitions, configs);
+    }
+
+    /** @param connection further settings that a client needs, such as those of TLS */
+    void createTopic(
+            String address, Map<String, String> connection, String topic, int partitions, Map<String, String> configs);
 
     /** The id of the broker that leads partition 0. */
     int leader(String address, String topic);
 
-    void deleteTopic(String address, String topic);
+    void deleteTopic(String address, Map<String, String> connection, String topic);
 
     /** Receives the result of each record. The producer's own thread calls it. */
     interface Done {
@@ -38,6 +45,11 @@ interface Clients {
         void send(String topic, byte[] value);
 
         void send(String topic, int partition, byte[] value);
+
+        /** The key may be null. */
+        default Future<?> sendKeyed(String topic, byte[] key, byte[] value) {
+            throw new UnsupportedOperationException("this system has no keys");
+        }
 
         /** Returns when all records are acknowledged or have failed. */
         void flush();

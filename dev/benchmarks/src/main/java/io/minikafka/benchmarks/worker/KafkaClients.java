@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -36,6 +37,11 @@ final class KafkaClients implements Clients {
             @Override
             public void send(String topic, int partition, byte[] value) {
                 producer.send(new ProducerRecord<>(topic, partition, null, value), callback);
+            }
+
+            @Override
+            public Future<?> sendKeyed(String topic, byte[] key, byte[] value) {
+                return producer.send(new ProducerRecord<>(topic, key, value), callback);
             }
 
             @Override
@@ -108,8 +114,9 @@ final class KafkaClients implements Clients {
     }
 
     @Override
-    public void createTopic(String address, String topic, int partitions, Map<String, String> configs) {
-        try (Admin admin = Admin.create(settings(address, Map.of()))) {
+    public void createTopic(
+            String address, Map<String, String> connection, String topic, int partitions, Map<String, String> configs) {
+        try (Admin admin = Admin.create(settings(address, connection))) {
             await(admin.createTopics(
                             List.of(new NewTopic(topic, Optional.of(partitions), Optional.empty()).configs(configs)))
                     .all());
@@ -125,8 +132,8 @@ final class KafkaClients implements Clients {
     }
 
     @Override
-    public void deleteTopic(String address, String topic) {
-        try (Admin admin = Admin.create(settings(address, Map.of()))) {
+    public void deleteTopic(String address, Map<String, String> connection, String topic) {
+        try (Admin admin = Admin.create(settings(address, connection))) {
             await(admin.deleteTopics(List.of(topic)).all());
         }
     }

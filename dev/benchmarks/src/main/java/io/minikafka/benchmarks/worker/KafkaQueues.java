@@ -38,7 +38,7 @@ class KafkaQueues implements QueueClients {
 
     @Override
     public void delete(String address, String queue) {
-        clients.deleteTopic(address, queue);
+        clients.deleteTopic(address, Map.of(), queue);
     }
 
     @Override

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 
 /** Mini Kafka's clients. */
@@ -33,6 +34,11 @@ final class MiniKafkaClients implements Clients {
             @Override
             public void send(String topic, int partition, byte[] value) {
                 producer.send(new ProducerRecord<>(topic, partition, null, value), callback);
+            }
+
+            @Override
+            public Future<?> sendKeyed(String topic, byte[] key, byte[] value) {
+                return producer.send(new ProducerRecord<>(topic, key, value), callback);
             }
 
             @Override
@@ -105,8 +111,9 @@ final class MiniKafkaClients implements Clients {
     }
 
     @Override
-    public void createTopic(String address, String topic, int partitions, Map<String, String> configs) {
-        try (MiniKafkaAdmin admin = new MiniKafkaAdmin(Map.of("bootstrap.servers", address))) {
+    public void createTopic(
+            String address, Map<String, String> connection, String topic, int partitions, Map<String, String> configs) {
+        try (MiniKafkaAdmin admin = new MiniKafkaAdmin(settings(address, connection))) {
             admin.createTopic(new NewTopic(topic, partitions).withConfigs(configs))
                     .join();
         }
@@ -121,8 +128,8 @@ final class MiniKafkaClients implements Clients {
     }
 
     @Override
-    public void deleteTopic(String address, String topic) {
-        try (MiniKafkaAdmin admin = new MiniKafkaAdmin(Map.of("bootstrap.servers", address))) {
+    public void deleteTopic(String address, Map<String, String> connection, String topic) {
+        try (MiniKafkaAdmin admin = new MiniKafkaAdmin(settings(address, connection))) {
             admin.deleteTopic(topic).join();
         }
     }

@@ -15,7 +15,12 @@ final class Tasks {
      */
     static Map<String, Double> createTopic(Clients clients, Parameters parameters) {
         int partitions = parameters.number("partitions");
-        clients.createTopic(parameters.address(), parameters.topic(), partitions, parameters.map("configs"));
+        clients.createTopic(
+                parameters.address(),
+                parameters.map("connection"),
+                parameters.topic(),
+                partitions,
+                parameters.map("configs"));
         return Map.of("records", (double) records(clients, parameters, partitions));
     }
 
@@ -35,7 +40,7 @@ final class Tasks {
 
     /** Returns the number of records in the topic, from its end offsets. */
     static long records(Clients clients, Parameters parameters, int partitions) {
-        try (Clients.Receiving consumer = clients.consumer(parameters.address(), Map.of())) {
+        try (Clients.Receiving consumer = clients.consumer(parameters.address(), parameters.map("connection"))) {
             consumer.assign(parameters.topic(), partitions);
             return consumer.endOffsets();
         }
@@ -47,7 +52,7 @@ final class Tasks {
     }
 
     static Map<String, Double> deleteTopic(Clients clients, Parameters parameters) {
-        clients.deleteTopic(parameters.address(), parameters.topic());
+        clients.deleteTopic(parameters.address(), parameters.map("connection"), parameters.topic());
         return Map.of();
     }
 
