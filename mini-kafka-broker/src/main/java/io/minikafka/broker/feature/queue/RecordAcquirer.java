@@ -23,6 +23,9 @@ final class RecordAcquirer {
     /** The most regions that one claim reads while it skips markers and aborted batches. Then other requests have their turn. */
     private static final int MAX_READS = 4;
 
+    /** A claim that continues to the end of a batch treats a much larger one as pieces of this size, so that workers share it. */
+    private static final int PIECE_BYTES = 16 << 10;
+
     private static final long NONE = -1;
 
     private final QueuePartition state;
@@ -132,6 +135,7 @@ final class RecordAcquirer {
         private final long startPosition;
         private long checkedPosition;
         private long checkedOffset;
+        private long nextOffset; // the first one after the pieces so far
         private boolean hasNext;
         private boolean isOver;
 
@@ -140,6 +144,7 @@ final class RecordAcquirer {
             this.startPosition = startPosition;
             this.checkedPosition = startPosition;
             this.checkedOffset = startOffset;
+            this.nextOffset = startOffset;
         }
 
         @Override
@@ -179,9 +184,15 @@ final class RecordAcquirer {
 
         @Override
         public Batch next() {
-            hasNext = false;
             RegionBatches.Header header = batches.current();
-            return new Batch(header.first(), header.last(), header.hasRecords());
+            long pieces =
+                    claim.wholeBatches() && header.hasRecords() ? (header.end() - header.start()) / PIECE_BYTES : 1;
+            long first = pieces > 1 ? Math.max(nextOffset, header.first()) : header.first();
+            long offsets = Math.ceilDiv(header.last() - header.first() + 1, Math.max(1, pieces));
+            long last = Math.min(header.last(), first + offsets - 1);
+            nextOffset = last + 1;
+            hasNext = last < header.last();
+            return new Batch(first, last, header.hasRecords());
         }
     }
 }
