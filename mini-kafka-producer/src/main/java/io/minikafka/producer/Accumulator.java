@@ -20,9 +20,10 @@ final class Accumulator {
     /** Compressing, encrypting and writing a larger record would delay the application's thread too long. */
     private static final int MAX_DIRECT_BYTES = 16 << 10;
 
+    final Linger linger;
+
     private final MemoryPool memory;
     private final BatchFormat format;
-    private final long lingerNanos;
     private final LongSupplier nanoClock;
     private final SenderSignal sender;
     private final Runnable wakeSender;
@@ -33,14 +34,14 @@ final class Accumulator {
 
     Accumulator(
             BatchFormat format,
-            long lingerNanos,
+            Linger linger,
             MemoryPool memory,
             LongSupplier nanoClock,
             SenderSignal sender,
             Optional<TransactionManager> transactions) {
         this.memory = memory;
         this.format = format;
-        this.lingerNanos = lingerNanos;
+        this.linger = linger;
         this.nanoClock = nanoClock;
         this.sender = sender;
         this.wakeSender = sender::request;
@@ -59,17 +60,21 @@ final class Accumulator {
     }
 
     /**
-     * Adjusts the queues to the topic's number of partitions. On the event loop. Records of a partition that no longer
+     * Adjusts the queues to the topic's number of partitions and largest batch. On the event loop. Records of a partition that no longer
      * exists stay in its queue.
      */
-    void resize(String topic, int partitionCount) {
+    void update(String topic, int partitionCount, int maxBatchBytes) {
         PartitionQueue[] known = topics.getOrDefault(topic, new PartitionQueue[0]);
+        int batchBytes = format.sizes.maxBytes(maxBatchBytes);
+        for (PartitionQueue queue : known) {
+            queue.limitBatches(batchBytes);
+        }
         if (known.length == partitionCount) {
             return;
         }
         PartitionQueue[] resized = Arrays.copyOf(known, partitionCount);
         for (int partition = known.length; partition < partitionCount; partition++) {
-            resized[partition] = new PartitionQueue(new TopicPartition(topic, partition), this);
+            resized[partition] = new PartitionQueue(new TopicPartition(topic, partition), this, batchBytes);
         }
         Map<String, PartitionQueue[]> changed = new HashMap<>(topics);
         changed.put(topic, resized);
@@ -121,11 +126,26 @@ final class Accumulator {
         wakeSender.run();
     }
 
-    /** A record has begun a batch. The caller holds no lock, because it may send the batch itself. */
-    void batchBegun(int recordBytes) {
-        if (recordBytes <= MAX_DIRECT_BYTES) {
+    /**
+     * A record is in its batch. The caller holds no lock, because it may send the batch itself.
+     *
+     * @param isFirst whether it has begun the batch
+     * @param maySend false if the caller must not do the work of the event loop
+     */
+    void appended(boolean isFirst, int recordBytes, boolean maySend) {
+        if (!linger.needsSender(isFirst)) {
+            return;
+        }
+        if (maySend && recordBytes <= MAX_DIRECT_BYTES) {
             sender.runOrRequest();
         } else {
+            sender.request();
+        }
+    }
+
+    /** A thread waits for a record of an open batch. */
+    void threadBlocked() {
+        if (linger.endsForBlockedThread()) {
             sender.request();
         }
     }
@@ -139,20 +159,16 @@ final class Accumulator {
         return nanoClock.getAsLong();
     }
 
-    long lingerNanos() {
-        return lingerNanos;
-    }
-
-    /** An array for a batch of {@code batch.size} bytes, or of {@code recordBytes} if that is more. */
+    /** An array for a batch that begins with a record of this size. */
     byte[] allocate(int recordBytes, long maxWaitNanos) throws InterruptedException {
-        return memory.allocate(Math.max(format.batchSize, recordBytes), maxWaitNanos, wakeSender);
+        return memory.allocate(format.sizes.arrayBytes(recordBytes), maxWaitNanos, wakeSender);
     }
 
     void release(byte[] array) {
         memory.release(array, true);
     }
 
-    ProducerBatch newBatch(TopicPartition partition, byte[] array, long createdNanos, long order) {
-        return new ProducerBatch(partition, memory, array, format, createdNanos, order);
+    ProducerBatch newBatch(TopicPartition partition, byte[] array, int limit, long createdNanos, long order) {
+        return new ProducerBatch(partition, memory, array, limit, format, createdNanos, order);
     }
 }

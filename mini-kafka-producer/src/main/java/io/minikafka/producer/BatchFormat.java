@@ -6,7 +6,7 @@ import java.util.function.ObjIntConsumer;
 
 /** What all batches of a producer have in common. Only the event loop uses the compressor. */
 final class BatchFormat {
-    final int batchSize;
+    final BatchSizes sizes;
     final Compressor compressor;
     final boolean transactional;
     /** Completes records on the producer's own thread, in order. */
@@ -15,12 +15,12 @@ final class BatchFormat {
     final ObjIntConsumer<String> onFailed;
 
     BatchFormat(
-            int batchSize,
+            BatchSizes sizes,
             Compressor compressor,
             boolean transactional,
             Executor callbacks,
             ObjIntConsumer<String> onFailed) {
-        this.batchSize = batchSize;
+        this.sizes = sizes;
         this.compressor = compressor;
         this.transactional = transactional;
         this.callbacks = callbacks;

@@ -5,6 +5,7 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.rpc.Connection;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -17,6 +18,8 @@ final class BrokerConnection {
     /** If requests take this long, the number in flight limits the throughput, and the CPU does not. */
     private static final long SLOW_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
+    private static final IntSupplier NONE = () -> 0;
+
     private final int brokerId;
     private final ClusterClient cluster;
     private final RetryState retry;
@@ -28,6 +31,9 @@ final class BrokerConnection {
     private boolean connecting;
     private long retryAtNanos; // after a failure
     private int inFlight;
+    private IntSupplier blockedOnLast = NONE; // the threads that wait for the last request, while any is in flight
+    private long sentNanos; // of the last request
+    private long latencyNanos; // of the last response
     /**
      * Whether to wait until half of the requests are answered. This begins when the limit is reached with a small request.
      * If each answer made room for one request, client and broker would read and write each request by itself. Together
@@ -81,14 +87,37 @@ final class BrokerConnection {
     }
 
     /** {@code bytes} is the size of all batches in the request. */
-    void requestSent(int bytes) {
+    void requestSent(int bytes, IntSupplier blockedThreads, long nowNanos) {
+        blockedOnLast = blockedThreads;
+        sentNanos = nowNanos;
         inFlight++;
         saturated = inFlight >= maxInFlight && bytes < Connection.FLUSH_AFTER_BYTES;
     }
 
     void requestCompleted(long latencyNanos) {
         inFlight--;
+        this.latencyNanos = latencyNanos;
+        blockedOnLast = inFlight == 0 ? NONE : blockedOnLast;
         saturated &= inFlight > maxInFlight / 2 && latencyNanos < SLOW_NANOS;
+    }
+
+    /**
+     * How much longer new batches may wait for a response, to share the next request. On a long way, the requests are spread evenly
+     * over the round trip instead.
+     */
+    long sharingNanos(long nowNanos) {
+        long gapNanos = Math.max(Linger.MAX_SHARING_NANOS, latencyNanos / maxInFlight);
+        return inFlight == 0 ? 0 : Math.max(0, sentNanos + gapNanos - nowNanos);
+    }
+
+    /** Whether the batch has already missed a request, for example because that was full. */
+    boolean hasPassed(ProducerBatch batch) {
+        return batch.createdNanos - sentNanos < 0;
+    }
+
+    /** Whether threads wait for the last request. They are likely to send again when it is answered. */
+    boolean hasBlockedThreads() {
+        return blockedOnLast.getAsInt() > 0;
     }
 
     private void connected(Connection made, Throwable failure) {

@@ -17,6 +17,9 @@ import java.util.List;
 final class DefaultPartitioner implements Partitioner {
     static final int WINDOW = 32;
 
+    /** What counts as a full batch here if {@code batch.size} is not set. A request has room for those of a window. */
+    static final int BATCH_BYTES = 32 << 10;
+
     private final RoundRobin roundRobin;
     private final int recordBytesInBatch;
 

@@ -253,7 +253,7 @@ final class DeferredRecords {
 
     /** If the buffer is full, the batch is only as large as the credit allows. */
     private byte[] newArray(DeferredRecord record) {
-        int bytes = Math.max(format.batchSize, record.batchBytes());
+        int bytes = format.sizes.arrayBytes(record.batchBytes());
         if (creditBytes >= bytes || !memory.tryCharge(bytes)) {
             bytes = (int) Math.min(bytes, creditBytes);
             creditBytes -= bytes;

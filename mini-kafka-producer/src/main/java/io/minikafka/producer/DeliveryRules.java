@@ -17,7 +17,7 @@ final class DeliveryRules {
         this.idempotent = config.idempotent;
         this.retries = config.retries;
         this.deliveryTimeoutMs = config.deliveryTimeoutMs;
-        this.sizeLimits = "batch.size " + config.batchSize + ", max.request.size " + config.maxRequestSize;
+        this.sizeLimits = config.batchSizes + "max.request.size " + config.maxRequestSize;
     }
 
     BrokerException refusal(ProducerBatch batch, BrokerException error) {

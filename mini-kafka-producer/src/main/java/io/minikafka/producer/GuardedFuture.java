@@ -26,12 +26,14 @@ abstract class GuardedFuture<T> extends CompletableFuture<T> {
     public final T join() {
         refuseDeadlock();
         origin().observed = true;
+        noteBlocking();
         return super.join();
     }
 
     @Override
     public final T get() throws InterruptedException, ExecutionException {
         refuseDeadlock();
+        noteBlocking();
         try {
             return super.get();
         } catch (ExecutionException e) {
@@ -45,6 +47,7 @@ abstract class GuardedFuture<T> extends CompletableFuture<T> {
         if (blocksProducer() && !origin().isDone()) {
             throw new TimeoutException(MESSAGE);
         }
+        noteBlocking();
         try {
             return super.get(timeout, unit);
         } catch (ExecutionException e) {
@@ -107,6 +110,12 @@ abstract class GuardedFuture<T> extends CompletableFuture<T> {
     private <R> R observing(R result) {
         origin().observed = true;
         return result;
+    }
+
+    private void noteBlocking() {
+        if (!isDone()) {
+            origin().block();
+        }
     }
 
     private boolean blocksProducer() {

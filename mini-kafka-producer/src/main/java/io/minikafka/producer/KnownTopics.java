@@ -49,7 +49,7 @@ final class KnownTopics {
         metrics.metadataUpdated();
         if (count > 0) {
             metrics.addTopic(name);
-            accumulator.resize(name, count);
+            accumulator.update(name, count, view.topic(name).orElseThrow().maxBatchBytes());
         } else {
             metrics.removeTopic(name);
         }

@@ -4,6 +4,7 @@ import io.minikafka.common.TopicPartition;
 import io.minikafka.common.client.Cluster;
 import io.minikafka.common.client.ClusterClient;
 import io.minikafka.common.error.BrokerException;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -28,14 +29,17 @@ final class Leaders {
         this.newConnection = newConnection;
     }
 
-    /** The leader's connection. Empty if no leader is known; then metadata is requested. */
+    /** The leader's connection. Empty if no leader is known. */
     Optional<BrokerConnection> connectionFor(TopicPartition partition) {
         OptionalInt leader = cluster.cluster().leader(partition);
         if (leader.isEmpty()) {
-            requestUpdate(partition);
             return Optional.empty();
         }
         return Optional.of(connections.computeIfAbsent(leader.getAsInt(), newConnection::apply));
+    }
+
+    Collection<BrokerConnection> connections() {
+        return connections.values();
     }
 
     /** See {@link ClusterClient#newerBy}. */

@@ -2,13 +2,14 @@ package io.minikafka.producer;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongConsumer;
 
 /**
- * Limits the memory of all batches to {@code buffer.memory}. Arrays of {@code batch.size} are reused. Threads wait if
+ * Limits the memory of all batches to {@code buffer.memory}. Arrays of the common sizes are reused. Threads wait if
  * there is too little memory, and get it in the order in which they came.
  *
  * <p>Threads: any.
@@ -27,11 +28,13 @@ final class MemoryPool {
     private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
     private final long limitBytes;
-    private final int pooledBytes;
+    private final BatchSizes sizes;
     private final ReentrantLock lock = new ReentrantLock();
-    private final Deque<byte[]> idle = new ArrayDeque<>(); // guarded by lock, like all fields below
+    private final TreeMap<Integer, Deque<byte[]>> idle =
+            new TreeMap<>(); // by length; guarded by lock, like all fields below
     private final Deque<Waiter> waiting = new ArrayDeque<>();
     private long availableBytes; // without the idle arrays; negative if a split has overdrawn it
+    private long idleBytes;
     private boolean closed;
     private volatile boolean hasWaiting; // written under lock
     private volatile LongConsumer onWaited = nanos -> {}; // set once, before the first record
@@ -46,10 +49,9 @@ final class MemoryPool {
         }
     }
 
-    /** {@code pooledBytes} is the size of the arrays that are reused; 0 reuses none. */
-    MemoryPool(long limitBytes, int pooledBytes) {
+    MemoryPool(long limitBytes, BatchSizes sizes) {
         this.limitBytes = limitBytes;
-        this.pooledBytes = pooledBytes;
+        this.sizes = sizes;
         this.availableBytes = limitBytes;
     }
 
@@ -80,7 +82,7 @@ final class MemoryPool {
     long unusedBytes() {
         lock.lock();
         try {
-            return Math.max(0, availableBytes + (long) idle.size() * pooledBytes);
+            return Math.max(0, availableBytes + idleBytes);
         } finally {
             lock.unlock();
         }
@@ -96,6 +98,21 @@ final class MemoryPool {
      */
     byte[] allocate(int bytes, long maxWaitNanos, Runnable onWaiting) throws InterruptedException {
         byte[] reused = acquire(bytes, maxWaitNanos, onWaiting);
+        return reused != null ? reused : newArray(bytes);
+    }
+
+    /** As {@link #allocate}, but returns null instead of waiting or failing. */
+    byte[] tryAllocate(int bytes) {
+        byte[] reused;
+        lock.lock();
+        try {
+            if (closed || hasWaiting || !reserve(bytes)) {
+                return null;
+            }
+            reused = reusable(bytes);
+        } finally {
+            lock.unlock();
+        }
         return reused != null ? reused : newArray(bytes);
     }
 
@@ -129,10 +146,11 @@ final class MemoryPool {
     void release(byte[] array, boolean reusable) {
         lock.lock();
         try {
-            availableBytes += array.length;
-            if (reusable && array.length == pooledBytes && pooledBytes > 0) {
-                availableBytes -= pooledBytes;
-                idle.push(array);
+            if (reusable && sizes.isCommon(array.length)) {
+                idle.computeIfAbsent(array.length, length -> new ArrayDeque<>()).push(array);
+                idleBytes += array.length;
+            } else {
+                availableBytes += array.length;
             }
             wakeFirst();
         } finally {
@@ -145,7 +163,8 @@ final class MemoryPool {
         lock.lock();
         try {
             closed = true;
-            availableBytes += (long) idle.size() * pooledBytes;
+            availableBytes += idleBytes;
+            idleBytes = 0;
             idle.clear();
             wakeFirst();
         } finally {
@@ -202,7 +221,7 @@ final class MemoryPool {
         if (closed) {
             throw new IllegalStateException("the producer is closed");
         }
-        if (bytes == pooledBytes && !idle.isEmpty()) {
+        if (idle.containsKey(bytes)) {
             return true; // taken by reusable()
         }
         return takeAvailable(bytes);
@@ -210,8 +229,7 @@ final class MemoryPool {
 
     private boolean takeAvailable(int bytes) {
         while (availableBytes < bytes && !idle.isEmpty()) {
-            idle.pop();
-            availableBytes += pooledBytes;
+            availableBytes += reusable(idle.lastKey()).length;
         }
         if (availableBytes < bytes) {
             return false;
@@ -221,7 +239,15 @@ final class MemoryPool {
     }
 
     private byte[] reusable(int bytes) {
-        return bytes == pooledBytes && !idle.isEmpty() ? idle.pop() : null;
+        Deque<byte[]> arrays = idle.get(bytes);
+        if (arrays == null) {
+            return null;
+        }
+        if (arrays.size() == 1) {
+            idle.remove(bytes);
+        }
+        idleBytes -= bytes;
+        return arrays.pop();
     }
 
     private byte[] newArray(int bytes) {

@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Threads: any thread may call any method. One daemon thread sends the records and completes futures and callbacks.
  * Code that runs there must return quickly and must not wait for this producer: {@code flush} throws there, and so do
- * {@code join} and {@code get} of a record that is not done. With {@code linger.ms=0}, an idle
+ * {@code join} and {@code get} of a record that is not done. An idle
  * producer may write a record on the thread that calls {@code send}, without blocking.
  *
  * @param <K> type of the keys

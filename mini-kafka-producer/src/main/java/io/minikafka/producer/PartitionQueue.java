@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -27,16 +28,23 @@ final class PartitionQueue {
     private final Accumulator accumulator;
     private final ReentrantLock lock = new ReentrantLock();
     private final Deque<ProducerBatch> batches = new ArrayDeque<>();
+    private volatile int batchBytes; // written by the event loop
     private long nextOrder;
     private boolean active; // whether the event loop knows that the queue is not empty
 
-    PartitionQueue(TopicPartition partition, Accumulator accumulator) {
+    PartitionQueue(TopicPartition partition, Accumulator accumulator, int batchBytes) {
+        this.batchBytes = batchBytes;
         this.partition = partition;
         this.accumulator = accumulator;
     }
 
     TopicPartition partition() {
         return partition;
+    }
+
+    /** Sets the size up to which new batches take records. */
+    void limitBatches(int bytes) {
+        batchBytes = bytes;
     }
 
     /**
@@ -65,8 +73,9 @@ final class PartitionQueue {
             lock.unlock();
         }
         if (future == null) {
-            future = appendToNew(timestamp, key, value, headers, callback, recordBytes, maxWaitNanos);
+            return appendToNew(timestamp, key, value, headers, callback, recordBytes, maxWaitNanos);
         }
+        accumulator.appended(false, recordBytes, maxWaitNanos != NO_WAIT);
         if (full) {
             accumulator.wakeSender();
         }
@@ -90,6 +99,7 @@ final class PartitionQueue {
             throws InterruptedException {
         byte[] array = accumulator.allocate(recordBytes, maxWaitNanos);
         SendFuture future;
+        boolean full;
         lock.lock();
         try {
             accumulator.checkOpen();
@@ -99,16 +109,16 @@ final class PartitionQueue {
                 future = addBatch(array, accumulator.nowNanos()).tryAppend(timestamp, key, value, headers, callback);
                 array = null;
             }
+            full = batches.size() > 1 || batches.getLast().isFull();
         } finally {
             lock.unlock();
             if (array != null) {
                 accumulator.release(array);
             }
         }
-        if (maxWaitNanos == NO_WAIT) {
+        accumulator.appended(true, recordBytes, maxWaitNanos != NO_WAIT);
+        if (full && accumulator.linger.choosesItself) { // the sender may be waiting with the other batches
             accumulator.wakeSender();
-        } else {
-            accumulator.batchBegun(recordBytes);
         }
         return future;
     }
@@ -132,8 +142,9 @@ final class PartitionQueue {
     }
 
     private ProducerBatch addBatch(byte[] array, long createdNanos) {
-        ProducerBatch batch = accumulator.newBatch(partition, array, createdNanos, nextOrder);
-        nextOrder += array.length; // more than it can have records, and therefore parts
+        int limit = batchBytes;
+        ProducerBatch batch = accumulator.newBatch(partition, array, limit, createdNanos, nextOrder);
+        nextOrder += Math.max(limit, array.length); // more than it can have records, and therefore parts
         batches.addLast(batch);
         activate();
         return batch;
@@ -148,7 +159,7 @@ final class PartitionQueue {
     }
 
     /** The time until the first batch may be sent: 0 if it may be sent now, {@link #NEVER} without a batch. */
-    long delayNanos(long nowNanos) {
+    long delayNanos(long nowNanos, Optional<BrokerConnection> leader) {
         lock.lock();
         try {
             ProducerBatch first = batches.peekFirst();
@@ -161,7 +172,7 @@ final class PartitionQueue {
             if (batches.size() > 1 || first.isFull() || first.flushing || accumulator.skipsLinger()) {
                 return 0;
             }
-            return Math.max(0, first.createdNanos + accumulator.lingerNanos() - nowNanos);
+            return accumulator.linger.delayNanos(first, leader, nowNanos);
         } finally {
             lock.unlock();
         }

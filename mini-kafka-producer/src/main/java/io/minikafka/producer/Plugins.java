@@ -102,7 +102,8 @@ final class Plugins<K, V> implements AutoCloseable {
 
     private Partitioner makePartitioner() {
         if (config.partitionerClass.isEmpty()) {
-            return new DefaultPartitioner(Clock.systemUTC(), config.batchSize);
+            return new DefaultPartitioner(
+                    Clock.systemUTC(), config.batchSizes.maxBytes(DefaultPartitioner.BATCH_BYTES));
         }
         if (config.partitionerClass.equals(KAFKA_ROUND_ROBIN)) {
             return new RoundRobinPartitioner();

@@ -85,6 +85,15 @@ final class ProduceCall {
         return bytes;
     }
 
+    /** The threads that wait for its records. */
+    int blockedThreads() {
+        int threads = 0;
+        for (Element element : elements) {
+            threads += element.batch.blockedThreads();
+        }
+        return threads;
+    }
+
     List<Element> elements() {
         return elements;
     }

@@ -25,7 +25,7 @@ public interface Producer<K, V> extends AutoCloseable {
     CompletableFuture<RecordMetadata> send(ProducerRecord<K, V> record);
 
     /**
-     * Puts a record into the buffer and returns. The record is sent when its batch is full or {@code linger.ms} old. Waits
+     * Puts a record into the buffer and returns. The record is sent as soon as waiting for others gains nothing, or after {@code linger.ms}. Waits
      * at most {@code max.block.ms} for a topic that is not known yet, and for memory in a full buffer. If the record names a
      * partition that does not appear within two seconds, it fails with UNKNOWN_TOPIC_OR_PARTITION. In a callback this
      * method does not wait, as {@link #sendAsync}.

@@ -10,6 +10,7 @@ import io.minikafka.common.record.RecordCursor;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Records of one partition that are sent together, and the state of their delivery.
@@ -20,11 +21,12 @@ import java.util.concurrent.CompletableFuture;
 final class ProducerBatch {
     final TopicPartition partition;
     private final MemoryPool memory;
-    private final byte[] array;
     private final int limit;
     private final RecordBatchBuilder builder;
     private final BatchFormat format;
     private final CompletableFuture<Void> done = new CompletableFuture<>();
+    private final AtomicInteger blockedThreads = new AtomicInteger();
+    private byte[] array;
     private SendFuture first;
     private SendFuture last;
 
@@ -56,18 +58,19 @@ final class ProducerBatch {
     /** Why the last attempt failed; null without a failure. */
     BrokerException lastError;
 
-    /** Takes ownership of {@code array}, which belongs to {@code memory}. */
+    /** Takes ownership of {@code array}, which belongs to {@code memory}. The batch takes records up to {@code limit} bytes. */
     ProducerBatch(
             TopicPartition partition,
             MemoryPool memory,
             byte[] array,
+            int limit,
             BatchFormat format,
             long createdNanos,
             long order) {
         this.partition = partition;
         this.memory = memory;
         this.array = array;
-        this.limit = Math.min(format.batchSize, array.length);
+        this.limit = format.sizes.grows() ? limit : Math.min(limit, array.length);
         this.builder = new RecordBatchBuilder(array, limit, format.compressor);
         this.format = format;
         this.createdNanos = createdNanos;
@@ -76,12 +79,13 @@ final class ProducerBatch {
 
     /** Returns null if the batch is full. The first record always fits. */
     SendFuture tryAppend(long timestamp, byte[] key, byte[] value, List<Header> headers, Callback callback) {
-        if (!builder.hasRoomFor(key, value, headers, timestamp)) {
+        if (first != null && !makeRoom(builder.sizeWith(key, value, headers, timestamp))) {
             return null;
         }
         builder.append(timestamp, key, value, headers);
         SendFuture future =
                 new SendFuture(timestamp, key == null ? -1 : key.length, value == null ? -1 : value.length, callback);
+        future.batch = this;
         if (first == null) {
             first = future;
         } else {
@@ -89,6 +93,29 @@ final class ProducerBatch {
         }
         last = future;
         return future;
+    }
+
+    /** Moves the records to a larger array if they need it. Returns false if the limit or the free memory does not allow that. */
+    private boolean makeRoom(long bytes) {
+        if (bytes <= array.length || bytes > limit) {
+            return bytes <= limit;
+        }
+        byte[] larger = memory.tryAllocate(format.sizes.arrayBytes((int) bytes));
+        if (larger != null) {
+            builder.moveTo(larger);
+            memory.release(array, true);
+            array = larger;
+        }
+        return larger != null;
+    }
+
+    /** A thread begins to wait for one of the records. Returns whether the sender has to learn of it. Any thread may call it. */
+    boolean block() {
+        return blockedThreads.getAndIncrement() == 0 && built == null;
+    }
+
+    int blockedThreads() {
+        return blockedThreads.get();
     }
 
     /**
@@ -177,6 +204,9 @@ final class ProducerBatch {
         int half = recordCount() / 2;
         List<ProducerBatch> parts = List.of(part(0, half), part(half, recordCount()));
         SendFuture rest = takeFutures();
+        for (SendFuture future = rest; future != null; future = future.next) {
+            future.batch = null;
+        }
         for (ProducerBatch part : parts) {
             part.first = rest;
             rest = rest.cutAfter(part.recordCount());
@@ -195,8 +225,8 @@ final class ProducerBatch {
     private ProducerBatch part(int from, int to) {
         RecordBatchBuilder trial = new RecordBatchBuilder(new byte[uncompressedBytes()], Compression.NONE);
         copyRecords(from, to, trial); // their size depends on the first timestamp and offset
-        ProducerBatch part =
-                new ProducerBatch(partition, memory, new byte[trial.sizeInBytes()], format, createdNanos, order + from);
+        ProducerBatch part = new ProducerBatch(
+                partition, memory, new byte[trial.sizeInBytes()], limit, format, createdNanos, order + from);
         copyRecords(from, to, part.builder);
         part.setProducerState(
                 epoch, sequence == RecordBatch.NO_SEQUENCE ? sequence : (sequence + from) & Integer.MAX_VALUE);
@@ -239,6 +269,7 @@ final class ProducerBatch {
         for (SendFuture future = futures; future != null; ) {
             SendFuture next = future.next;
             future.next = null;
+            future.batch = null;
             future.succeed(partition, offset, logAppendTimeMs);
             offset += baseOffset < 0 ? 0 : 1;
             future = next;
@@ -259,6 +290,7 @@ final class ProducerBatch {
         for (SendFuture future = futures; future != null; ) {
             SendFuture next = future.next;
             future.next = null;
+            future.batch = null;
             future.fail(partition, cause);
             future = next;
         }

@@ -22,10 +22,13 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The settings of a producer, with Kafka's names and defaults. Immutable. */
+/** The settings of a producer, with Kafka's names. Immutable. */
 public final class ProducerConfig {
     private static final long MAX_MS =
             TimeUnit.DAYS.toMillis(36_500); // 100 years, which still fit into a long as nanoseconds
+
+    /** Larger batches compress better, and the commit of a transaction sends its records anyway. */
+    private static final long USEFUL_LINGER_MS = 5;
 
     public static final Key<String> KEY_SERIALIZER = new Key<>(
             "key.serializer",
@@ -42,17 +45,18 @@ public final class ProducerConfig {
             "all",
             Parser.oneOf("all", "-1", "0", "1"),
             "Acknowledgements that the producer waits for: from all in-sync replicas (all or -1), from the leader (1), or none (0). With the flush policy commit, 1 means all");
-    public static final Key<Long> LINGER_MS = new Key<>(
+    public static final Key<Optional<Long>> LINGER_MS = new Key<>(
             "linger.ms",
-            "5",
-            Parser.int64(0, Long.MAX_VALUE),
-            "How long a batch that is not full waits for more records, in ms");
-    public static final Key<Integer> BATCH_SIZE = new Key<>(
+            "",
+            Parser.int64(0, Long.MAX_VALUE).optional(),
+            "How long a batch that is not full waits for more records, in ms. If it is not set, the producer chooses");
+    public static final Key<Optional<Integer>> BATCH_SIZE = new Key<>(
             "batch.size",
-            "16384",
-            Parser.int32(0, Integer.MAX_VALUE),
+            "",
+            Parser.int32(0, Integer.MAX_VALUE).optional(),
             "Maximum size of a batch before compression, in bytes, capped at max.request.size and buffer.memory. A"
-                    + " larger record gets its own batch, and 0 sends every record in a separate request");
+                    + " larger record gets its own batch, and 0 sends every record in a separate request. If it is not set,"
+                    + " batches grow with the backlog");
     public static final Key<Long> BUFFER_MEMORY = new Key<>(
             "buffer.memory",
             "33554432",
@@ -180,8 +184,11 @@ public final class ProducerConfig {
     final String keySerializer;
     final String valueSerializer;
     final int acks;
+    /** Whether the producer chooses when a batch leaves, because {@code linger.ms} is not set. */
+    final boolean choosesLinger;
+
     final long lingerNanos;
-    final int batchSize;
+    final BatchSizes batchSizes;
     final long bufferMemory;
     final long maxBlockMs;
     final int maxRequestSize;
@@ -207,10 +214,17 @@ public final class ProducerConfig {
         this.keySerializer = settings.get(KEY_SERIALIZER);
         this.valueSerializer = settings.get(VALUE_SERIALIZER);
         this.acks = settings.get(ACKS).equals("all") ? -1 : Integer.parseInt(settings.get(ACKS));
-        this.lingerNanos = TimeUnit.MILLISECONDS.toNanos(Math.min(MAX_MS, settings.get(LINGER_MS)));
         this.bufferMemory = settings.get(BUFFER_MEMORY);
         this.maxRequestSize = settings.get(MAX_REQUEST_SIZE);
-        this.batchSize = (int) Math.min(settings.get(BATCH_SIZE), Math.min(bufferMemory, maxRequestSize));
+        this.batchSizes = settings.get(BATCH_SIZE)
+                .map(bytes -> BatchSizes.fixed((int) Math.min(bytes, Math.min(bufferMemory, maxRequestSize))))
+                .orElseGet(() -> BatchSizes.growing(maxRequestSize, bufferMemory));
+        this.compression = Compression.ofName(settings.get(COMPRESSION_TYPE));
+        this.transactionalId = Optional.of(settings.get(TRANSACTIONAL_ID)).filter(id -> !id.isEmpty());
+        this.choosesLinger = settings.get(LINGER_MS).isEmpty();
+        long lingerMs = settings.get(LINGER_MS)
+                .orElse(compression != Compression.NONE || transactionalId.isPresent() ? USEFUL_LINGER_MS : 0);
+        this.lingerNanos = TimeUnit.MILLISECONDS.toNanos(Math.min(MAX_MS, lingerMs));
         this.maxBlockMs = Math.min(MAX_MS, settings.get(MAX_BLOCK_MS));
         this.maxInFlight = settings.get(MAX_IN_FLIGHT);
         this.deliveryTimeoutMs = originals.containsKey(DELIVERY_TIMEOUT_MS.name())
@@ -219,7 +233,6 @@ public final class ProducerConfig {
                         settings.get(DELIVERY_TIMEOUT_MS),
                         client.requestTimeout.plusNanos(lingerNanos).toMillis());
         this.retries = acks == 0 ? 0 : settings.get(RETRIES);
-        this.compression = Compression.ofName(settings.get(COMPRESSION_TYPE));
         this.compressionLevel = levelFor(compression, settings);
         this.partitionerClass = settings.get(PARTITIONER_CLASS);
         this.ignoresKeys = settings.get(IGNORE_KEYS);
@@ -228,7 +241,6 @@ public final class ProducerConfig {
                 : 0;
         this.interceptorClasses = settings.get(INTERCEPTOR_CLASSES);
         this.idempotent = isIdempotent(settings, originals.containsKey(ENABLE_IDEMPOTENCE.name()));
-        this.transactionalId = Optional.of(settings.get(TRANSACTIONAL_ID)).filter(id -> !id.isEmpty());
         this.transactionTimeoutMs = settings.get(TRANSACTION_TIMEOUT_MS);
         this.name = client.clientId.isEmpty()
                 ? transactionalId.map(id -> "producer-" + id).orElseGet(() -> ClientMetrics.uniqueId("producer"))

@@ -71,12 +71,13 @@ final class ProducerLoop {
         this.compressor = compressor;
         this.cluster = new ClusterClient(config.client, loop, (method, params) -> {});
         Optional<TransactionManager> manager = config.transactionalId.map(id -> new TransactionManager(wakeSender));
-        MemoryPool memory = new MemoryPool(config.bufferMemory, config.batchSize);
+        MemoryPool memory = new MemoryPool(config.bufferMemory, config.batchSizes);
         this.metrics =
                 new ProducerMetrics(new ClientMetrics(config.client.metrics, "kafka.producer", config.name), memory);
         BatchFormat format = new BatchFormat(
-                config.batchSize, compressor, manager.isPresent(), thread::onOwnThread, metrics.sender::batchFailed);
-        this.accumulator = new Accumulator(format, config.lingerNanos, memory, nanoClock, wakeup, manager);
+                config.batchSizes, compressor, manager.isPresent(), thread::onOwnThread, metrics.sender::batchFailed);
+        this.accumulator = new Accumulator(
+                format, new Linger(config.lingerNanos, config.choosesLinger), memory, nanoClock, wakeup, manager);
         this.available = new AvailablePartitions(cluster::cluster);
         this.availabilityTimeoutNanos = config.availabilityTimeoutNanos;
         this.topics = new KnownTopics(cluster, accumulator, available, metrics.sender, loop);

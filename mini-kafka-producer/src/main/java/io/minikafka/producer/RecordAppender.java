@@ -40,7 +40,7 @@ final class RecordAppender<K, V> {
         this.partitions = new PartitionChooser(plugins.partitioner, loop.available, config);
         this.sizes = new RecordSizes(config);
         this.loop = loop;
-        this.thread = new ProducerThread(loop.eventLoop(), config.deliveryTimeoutMs);
+        this.thread = new ProducerThread(loop.eventLoop(), config.deliveryTimeoutMs, loop.accumulator::threadBlocked);
         this.lookup = lookup;
     }
 

@@ -18,6 +18,9 @@ final class SendFuture extends GuardedFuture<RecordMetadata> {
     private ProducerThread thread;
     /** The next record of the batch; null for the last one, and when this one is done. */
     SendFuture next;
+    /** Null if the record is done, or did not enter its batch in {@code send}. A waiting thread may see an outdated value. */
+    ProducerBatch batch;
+
     /** Whether the application learns of a failure from this future or one of its stages. Any thread may set it. */
     volatile boolean observed;
     /** Set before the stage becomes a dependent, which publishes it. */
@@ -33,6 +36,14 @@ final class SendFuture extends GuardedFuture<RecordMetadata> {
     /** Call it before the application gets the future. */
     void completesOn(ProducerThread producerThread) {
         thread = producerThread;
+    }
+
+    /** The calling thread is about to wait for the record. */
+    void block() {
+        ProducerBatch own = batch;
+        if (own != null && own.block()) {
+            thread.onBlocked.run();
+        }
     }
 
     /** Null in a mock. */

@@ -57,13 +57,14 @@ final class Sender {
         this.metrics = metrics;
         this.owner = owner;
         this.transaction = config.transactionalId.map(TransactionalProducer::ofBatches);
-        this.maxBatchesInCall = config.batchSize == 0 ? 1 : Integer.MAX_VALUE;
+        this.maxBatchesInCall = config.batchSizes.maxBytes() == 0 ? 1 : Integer.MAX_VALUE;
     }
 
     /** Sends what can be sent. Returns the longest time until the next call, in nanoseconds. */
     long run() {
         assert owner.inEventLoop();
         long nowNanos = accumulator.nowNanos();
+        accumulator.linger.beginTurn(nowNanos);
         takeActivated();
         for (PartitionSender partition : active) {
             partition.expire(nowNanos, () -> lastError(partition));
@@ -77,7 +78,7 @@ final class Sender {
         for (PartitionSender partition : active) {
             delayNanos = Math.min(delayNanos, partition.untilExpiryNanos(nowNanos));
         }
-        return delayNanos;
+        return accumulator.linger.endTurn(delayNanos, leaders.connections(), nowNanos);
     }
 
     /** Sends no further batch. Any thread may call it. */
@@ -163,13 +164,16 @@ final class Sender {
 
     /** Adds the partition's next batch to the request for its leader. Returns whether the request was full and was sent. */
     private boolean addNextBatch(PartitionSender partition, long nowNanos) {
-        long readyIn = halted ? PartitionQueue.NEVER : partition.queue().delayNanos(nowNanos);
+        Optional<BrokerConnection> leader =
+                leaders.connectionFor(partition.queue().partition());
+        long readyIn = halted ? PartitionQueue.NEVER : partition.queue().delayNanos(nowNanos, leader);
         if (readyIn > 0) {
             delayNanos = Math.min(delayNanos, readyIn);
             return false;
         }
-        Optional<BrokerConnection> leader =
-                leaders.connectionFor(partition.queue().partition());
+        if (leader.isEmpty()) {
+            leaders.requestUpdate(partition.queue().partition());
+        }
         Optional<ProduceCall> call = leader.flatMap(broker -> callTo(broker, partition, nowNanos));
         if (call.isEmpty()) {
             return false;
@@ -218,11 +222,12 @@ final class Sender {
 
     private void send(BrokerConnection broker, ProduceCall call) {
         long sentNanos = accumulator.nowNanos();
-        broker.requestSent(call.bytes());
+        broker.requestSent(call.bytes(), call::blockedThreads, sentNanos);
         call.send(config.acks, config.client.requestTimeout, completed -> {
             long latencyNanos = accumulator.nowNanos() - sentNanos;
             broker.requestCompleted(latencyNanos);
             metrics.completed(completed, latencyNanos);
+            accumulator.linger.responded(completed.blockedThreads(), latencyNanos, sentNanos + latencyNanos);
             handleResponse(completed);
             accumulator.wakeSender();
         });
@@ -236,6 +241,9 @@ final class Sender {
         long nowNanos = accumulator.nowNanos();
         for (ProduceCall.Element element : call.elements()) {
             Optional<BrokerException> error = element.error();
+            if (error.isPresent() && error.get().code() == ErrorCode.MESSAGE_TOO_LARGE && config.batchSizes.grows()) {
+                leaders.requestUpdate(element.batch.partition); // the topic's limit may have been lowered
+            }
             if (error.isEmpty()) {
                 element.partition.succeeded(
                         element.batch, element.written().baseOffset, element.written().logAppendTimeMs);

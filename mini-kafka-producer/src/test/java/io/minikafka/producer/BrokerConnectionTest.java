@@ -24,7 +24,7 @@ final class BrokerConnectionTest {
         BrokerConnection connection = connectionWith(maxInFlight);
         for (int i = 0; i < maxInFlight; i++) {
             assertThat(connection.canSendMore()).isTrue();
-            connection.requestSent(SMALL);
+            connection.requestSent(SMALL, () -> 0, 0);
         }
 
         for (int inFlight = maxInFlight; inFlight > refilledAt; inFlight--) {
@@ -41,7 +41,7 @@ final class BrokerConnectionTest {
         BrokerConnection connection = connectionWith(maxInFlight);
         for (int i = 0; i < maxInFlight; i++) {
             assertThat(connection.canSendMore()).isTrue();
-            connection.requestSent(LARGE);
+            connection.requestSent(LARGE, () -> 0, 0);
         }
         assertThat(connection.canSendMore()).isFalse();
 
@@ -55,14 +55,14 @@ final class BrokerConnectionTest {
     void overALongRoundTripEachAnswerMakesRoomForASmallOne(int maxInFlight) {
         BrokerConnection connection = connectionWith(maxInFlight);
         for (int i = 0; i < maxInFlight; i++) {
-            connection.requestSent(SMALL);
+            connection.requestSent(SMALL, () -> 0, 0);
         }
 
         for (int i = 0; i < 3 * maxInFlight; i++) {
             assertThat(connection.canSendMore()).isFalse();
             connection.requestCompleted(DISTANT_NANOS);
             assertThat(connection.canSendMore()).isTrue();
-            connection.requestSent(SMALL);
+            connection.requestSent(SMALL, () -> 0, 0);
         }
     }
 
@@ -72,7 +72,7 @@ final class BrokerConnectionTest {
         for (int i = 0; i < 100; i++) {
             for (int sent = 0; sent < 4; sent++) {
                 assertThat(connection.canSendMore()).isTrue();
-                connection.requestSent(SMALL);
+                connection.requestSent(SMALL, () -> 0, 0);
             }
             for (int over = 0; over < 4; over++) {
                 connection.requestCompleted(NEAR_NANOS);

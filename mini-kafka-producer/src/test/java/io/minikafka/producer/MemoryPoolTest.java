@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 final class MemoryPoolTest {
     private static final long LONG_NANOS = TimeUnit.SECONDS.toNanos(20);
 
-    private final MemoryPool pool = new MemoryPool(1000, 100);
+    private final MemoryPool pool = new MemoryPool(1000, BatchSizes.fixed(100));
     private final List<Thread> threads = new ArrayList<>();
 
     @AfterEach

@@ -34,12 +34,17 @@ final class PartitionSenderTest {
             PARTITION,
             new Accumulator(
                     new BatchFormat(
-                            1000, Compressor.open(Compression.NONE, 0), false, Runnable::run, (topic, records) -> {}),
-                    0,
-                    new MemoryPool(10_000, 1000),
+                            BatchSizes.fixed(1000),
+                            Compressor.open(Compression.NONE, 0),
+                            false,
+                            Runnable::run,
+                            (topic, records) -> {}),
+                    new Linger(0, false),
+                    new MemoryPool(10_000, BatchSizes.fixed(1000)),
                     () -> nowNanos,
                     () -> {},
-                    Optional.empty()));
+                    Optional.empty()),
+            1000);
     private final PartitionSender sender = new PartitionSender(
             queue,
             new DeliveryRules(ProducerConfig.of(Map.of("bootstrap.servers", "h:1", "delivery.timeout.ms", 10_000))),
@@ -56,17 +61,17 @@ final class PartitionSenderTest {
 
     @Test
     void batchesThatCannotBeCompressedFailAndHoldUpNothing() throws InterruptedException {
-        MemoryPool memory = new MemoryPool(10_000, 1000);
+        MemoryPool memory = new MemoryPool(10_000, BatchSizes.fixed(1000));
         Compressor broken = Compressor.open(Compression.ZSTD, 3);
         broken.close();
         Accumulator accumulator = new Accumulator(
-                new BatchFormat(1000, broken, false, Runnable::run, (topic, records) -> {}),
-                0,
+                new BatchFormat(BatchSizes.fixed(1000), broken, false, Runnable::run, (topic, records) -> {}),
+                new Linger(0, false),
                 memory,
                 () -> 0,
                 () -> {},
                 Optional.empty());
-        PartitionQueue queue = new PartitionQueue(PARTITION, accumulator);
+        PartitionQueue queue = new PartitionQueue(PARTITION, accumulator, 1000);
         PartitionSender sender = new PartitionSender(queue, rules(), null, null, ImmediateEventExecutor.INSTANCE);
         SendFuture first = append(queue);
         SendFuture second = append(queue);

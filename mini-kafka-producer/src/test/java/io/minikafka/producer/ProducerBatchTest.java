@@ -26,7 +26,7 @@ final class ProducerBatchTest {
     private static final ProducerIdAndEpoch FIRST = new ProducerIdAndEpoch(7, (short) 0);
     private static final ProducerIdAndEpoch SECOND = new ProducerIdAndEpoch(8, (short) 1);
 
-    private final MemoryPool memory = new MemoryPool(10_000, 1000);
+    private final MemoryPool memory = new MemoryPool(10_000, BatchSizes.fixed(1000));
     private final List<Compressor> compressors = new ArrayList<>();
 
     @AfterEach
@@ -160,7 +160,8 @@ final class ProducerBatchTest {
                 PARTITION,
                 memory,
                 array,
-                new BatchFormat(1000, compressor, false, Runnable::run, (topic, records) -> {}),
+                1000,
+                new BatchFormat(BatchSizes.fixed(1000), compressor, false, Runnable::run, (topic, records) -> {}),
                 0,
                 0);
     }

@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,8 +62,8 @@ final class ProducerConfigTest {
         ProducerConfig config = ProducerConfig.of(REQUIRED);
 
         assertThat(config.acks).isEqualTo(-1);
-        assertThat(config.lingerNanos).isEqualTo(TimeUnit.MILLISECONDS.toNanos(5));
-        assertThat(config.batchSize).isEqualTo(16_384);
+        assertThat(config.choosesLinger).isTrue();
+        assertThat(config.batchSizes.grows()).isTrue();
         assertThat(config.bufferMemory).isEqualTo(33_554_432);
         assertThat(config.maxBlockMs).isEqualTo(60_000);
         assertThat(config.maxRequestSize).isEqualTo(1_048_576);
@@ -104,7 +103,7 @@ final class ProducerConfigTest {
 
         assertThat(config.acks).isEqualTo(1);
         assertThat(config.lingerNanos).isEqualTo(7_000_000);
-        assertThat(config.batchSize).isEqualTo(100);
+        assertThat(config.batchSizes.maxBytes()).isEqualTo(100);
         assertThat(config.bufferMemory).isEqualTo(5000);
         assertThat(config.maxBlockMs).isEqualTo(11);
         assertThat(config.maxRequestSize).isEqualTo(3000);
@@ -171,9 +170,13 @@ final class ProducerConfigTest {
 
     @Test
     void aBatchIsNeverLargerThanARequestOrAllMemory() {
-        assertThat(ProducerConfig.of(Map.of("bootstrap.servers", "h:1", "batch.size", 5_000_000)).batchSize)
+        assertThat(ProducerConfig.of(Map.of("bootstrap.servers", "h:1", "batch.size", 5_000_000))
+                        .batchSizes
+                        .maxBytes())
                 .isEqualTo(1_048_576);
-        assertThat(ProducerConfig.of(Map.of("bootstrap.servers", "h:1", "buffer.memory", 1000)).batchSize)
+        assertThat(ProducerConfig.of(Map.of("bootstrap.servers", "h:1", "buffer.memory", 1000, "batch.size", 2000))
+                        .batchSizes
+                        .maxBytes())
                 .isEqualTo(1000);
     }
 

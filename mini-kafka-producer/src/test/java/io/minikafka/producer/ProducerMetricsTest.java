@@ -35,7 +35,7 @@ final class ProducerMetricsTest extends ProducerTestBase {
     void aThreadThatWaitsForMemoryIsShown() {
         CompletableFuture<Void> answered = new CompletableFuture<>();
         broker.script(request -> new ScriptedBroker.Plan().answerAfter(answered));
-        var producer = producer("buffer.memory", 1000);
+        var producer = producer("buffer.memory", 1000, "batch.size", 1000);
         var record = new ProducerRecord<String, String>("orders", "x".repeat(900));
         producer.send(record);
 

@@ -47,9 +47,9 @@ final class RandomFailureTest extends ProducerTestBase {
         broker.script(request -> plan(new Random(seed * 1_000_003 + request.number), loses));
         MiniKafkaProducer<String, String> producer = producer(
                 "batch.size",
-                random.nextInt(4) * 150,
+                random.nextBoolean() ? "" : random.nextInt(4) * 150,
                 "linger.ms",
-                random.nextInt(2),
+                random.nextBoolean() ? "" : random.nextInt(2),
                 "max.in.flight.requests.per.connection",
                 1 + random.nextInt(6),
                 "enable.idempotence",

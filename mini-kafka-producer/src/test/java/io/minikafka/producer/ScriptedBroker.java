@@ -177,6 +177,10 @@ final class ScriptedBroker implements AutoCloseable {
         server.run(() -> topics.autoCreate(partitions));
     }
 
+    void maxBatchBytes(int bytes) {
+        server.run(() -> topics.maxBatchBytes(bytes));
+    }
+
     /** Producer ids are given out with this epoch. */
     void firstEpoch(short epoch) {
         firstEpoch = epoch;

@@ -333,8 +333,7 @@ final class SendTest extends ProducerTestBase {
 
         assertThatThrownBy(() -> get(future))
                 .isInstanceOf(BrokerException.class)
-                .hasMessageContainingAll(
-                        "topic orders", "partition 1", "batch.size 16384", "max.request.size 1048576", "scripted")
+                .hasMessageContainingAll("topic orders", "partition 1", "max.request.size 1048576", "scripted")
                 .extracting(e -> ((BrokerException) e).code())
                 .isEqualTo(ErrorCode.MESSAGE_TOO_LARGE);
         assertThat(told).hasSize(1);

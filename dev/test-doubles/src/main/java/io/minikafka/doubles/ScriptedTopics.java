@@ -21,6 +21,7 @@ public final class ScriptedTopics {
     private final Map<String, Integer> creations = new HashMap<>();
     private boolean hasIds = true;
     private int newTopicPartitions;
+    private int maxBatchBytes = 1 << 20;
     private Function<String, Optional<ErrorCode>> errors = topic -> Optional.empty();
 
     /** Topics whose metadata {@code server} gives out. */
@@ -104,12 +105,18 @@ public final class ScriptedTopics {
         return new Metadata.Result("test", 1, List.of(broker), told);
     }
 
+    /** Sets the size up to which producers let their batches grow. */
+    public void maxBatchBytes(int bytes) {
+        maxBatchBytes = bytes;
+    }
+
     private Metadata.Topic topic(String name, Optional<RpcError> error) {
         List<Metadata.Partition> all = error.isPresent()
                 ? List.of()
                 : partitionsOf(name).stream()
                         .map(p -> new Metadata.Partition(p.partition(), 1, 0, List.of(1), List.of(1), List.of()))
                         .toList();
-        return new Metadata.Topic(name, id(name), name.startsWith("__"), 1, all, error);
+        return new Metadata.Topic(name, id(name), name.startsWith("__"), 1, all, error)
+                .withMaxBatchBytes(maxBatchBytes);
     }
 }

@@ -15,6 +15,7 @@ import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.broker.topic.Topics;
+import io.minikafka.broker.topic.config.QueueTopics;
 import io.minikafka.common.TopicName;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.acl.AclOperation;
@@ -43,6 +44,9 @@ public record MetadataHandler(
         TopicRegistry registry,
         boolean autoCreateAllowed)
         implements HandlerSet {
+    /** A worker takes a few jobs at a time, and for each of them a compressed batch is sent whole. */
+    private static final int QUEUE_BATCH_BYTES = 16 << 10;
+
     private static final int NO_CONTROLLER = -1;
 
     /** A topic is described in a fraction of the time that it takes to change one. */
@@ -154,7 +158,7 @@ public record MetadataHandler(
     }
 
     private Metadata.Topic describe(Client client, Metadata.Request request, TopicImage topic) {
-        return new Metadata.Topic(
+        Metadata.Topic described = new Metadata.Topic(
                 topic.name(),
                 Optional.of(topic.topicId()),
                 topic.isInternal(),
@@ -164,6 +168,11 @@ public record MetadataHandler(
                 topic.mirror().map(copy -> copy.mirror()),
                 topic.isTiered(),
                 request.leadersOnly ? Optional.of(leaders(client, topic)) : Optional.empty());
+        return registry.maxMessageBytes(topic.name())
+                .filter(any -> request.leadersOnly)
+                .map(bytes -> QueueTopics.consumedBy(topic).isEmpty() ? bytes : Math.min(bytes, QUEUE_BATCH_BYTES))
+                .map(described::withMaxBatchBytes)
+                .orElse(described);
     }
 
     private List<Metadata.Partition> partitions(Client client, TopicImage topic) {

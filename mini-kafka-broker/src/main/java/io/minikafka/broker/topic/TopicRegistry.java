@@ -371,6 +371,11 @@ public final class TopicRegistry {
         return Optional.ofNullable(topics.get(topic)).map(served -> served.image.topicId());
     }
 
+    /** The topic's {@code max.message.bytes}, also if this broker has none of its replicas. */
+    public Optional<Integer> maxMessageBytes(String topic) {
+        return Optional.ofNullable(topics.get(topic)).map(served -> served.maxMessageBytes);
+    }
+
     /** The same as 16 bytes. */
     public Optional<UUID> topicUuid(String topic) {
         return Optional.ofNullable(topics.get(topic)).map(served -> served.id);

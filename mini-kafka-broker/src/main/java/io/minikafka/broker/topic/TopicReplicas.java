@@ -103,6 +103,7 @@ final class TopicReplicas {
 
     private void configure(ServedTopic served, TopicImage topic) {
         TopicConfig config = config(topic);
+        served.maxMessageBytes = config.maxMessageBytes();
         for (Partition partition : served.partitions()) {
             partition.reconfigure(config);
         }
@@ -313,12 +314,13 @@ final class TopicReplicas {
         takeMirror(topic, replicas);
         if (roles == ReplicaRoles.ALONE) {
             takeEpochs(topic, replicas);
-            return new ServedTopic(topic, traffic, replicas, replicas);
+            return new ServedTopic(
+                    topic, traffic, replicas, replicas, config(topic).maxMessageBytes());
         }
         Partition[] led = Arrays.stream(replicas)
                 .map(replica -> replica != null && roles.assign(replica, topic) ? replica : null)
                 .toArray(Partition[]::new);
-        return new ServedTopic(topic, traffic, replicas, led);
+        return new ServedTopic(topic, traffic, replicas, led, config(topic).maxMessageBytes());
     }
 
     private static void takeMirror(TopicImage topic, Partition[] replicas) {

@@ -66,7 +66,6 @@ public final class PerfLatency extends ClientCommand {
         streams.interrupts().explain(topic::interruptedWriting);
         TopicPartition partition = new TopicPartition(topic.name(), 0);
         Map<String, String> own = new HashMap<>(common.producerTimeouts());
-        own.put("linger.ms", "0");
         Map<String, String> producing = common.clientSettings(own);
         Map<String, String> consuming =
                 common.clientSettings(Map.of("enable.auto.commit", "false", "auto.offset.reset", "latest"));

@@ -139,11 +139,6 @@ public final class Produce implements Callable<Integer> {
             if (input.isRegularFile()) {
                 check.requireAllowedBy(limits(), losses, System.currentTimeMillis());
             }
-            long batchSize = (input.isRegularFile() ? limits() : new TopicLimits(topic, List.of())).batchSize(spread);
-            producerSettings.putIfAbsent("batch.size", Long.toString(batchSize));
-            if (input.isRegularFile()) { // nobody waits for a single record, and each request costs a sync
-                producerSettings.putIfAbsent("linger.ms", "50");
-            }
             ByteArraySerializer bytes = new ByteArraySerializer();
             try (MiniKafkaProducer<byte[], byte[]> producer = new MiniKafkaProducer<>(producerSettings, bytes, bytes);
                     KeyPartitions keys = new KeyPartitions(

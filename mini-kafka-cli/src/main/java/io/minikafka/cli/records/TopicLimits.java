@@ -4,20 +4,15 @@ import io.minikafka.admin.ConfigEntry;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.records.RecordSource.Place;
-import io.minikafka.producer.ProducerConfig;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.LongStream;
 
 /** The configs of a topic for which the broker refuses a record. A config that is not known refuses nothing. */
 final class TopicLimits {
     private static final String MAX_BYTES = "max.message.bytes";
     private static final String BEFORE = "message.timestamp.before.max.ms";
     private static final String AFTER = "message.timestamp.after.max.ms";
-    private static final int LARGEST_BATCH_BYTES = 256 << 10;
-    private static final int LARGEST_UNCHECKED_BATCH_BYTES = 64 << 10;
-    private static final int OPEN_BATCHES_BYTES = 2 << 20;
 
     private final String topic;
     private final Map<String, String> configs = new HashMap<>();
@@ -26,20 +21,6 @@ final class TopicLimits {
     TopicLimits(String topic, List<ConfigEntry> entries) {
         this.topic = topic;
         entries.forEach(entry -> configs.put(entry.name(), entry.value()));
-    }
-
-    /**
-     * The {@code batch.size} for an import. Large batches take less CPU time, but the topic must accept them, and the producer's
-     * buffer needs room for several in each partition. The producer splits a batch that exceeds a limit which is not known here.
-     */
-    long batchSize(int partitions) {
-        long wanted =
-                Math.max(Long.parseLong(ProducerConfig.BATCH_SIZE.defaultText()), OPEN_BATCHES_BYTES / partitions);
-        return configs.containsKey(MAX_BYTES)
-                ? LongStream.of(wanted, LARGEST_BATCH_BYTES, number(MAX_BYTES), number("segment.bytes"))
-                        .min()
-                        .orElseThrow()
-                : Math.min(wanted, LARGEST_UNCHECKED_BATCH_BYTES);
     }
 
     Retention retention() {

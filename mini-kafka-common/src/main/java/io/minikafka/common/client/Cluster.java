@@ -38,6 +38,7 @@ public final class Cluster {
         private final String name;
         private final String topicId;
         private final boolean internal;
+        private final int maxBatchBytes;
         private final int[] leaders;
         private final int[] leaderEpochs;
         private final RpcError error;
@@ -47,6 +48,7 @@ public final class Cluster {
             this.name = told.name;
             this.topicId = told.topicId.orElse("");
             this.internal = told.internal;
+            this.maxBatchBytes = told.maxBatchBytes;
             this.error = told.error.orElse(null);
             Optional<Topic> same = known.filter(topic -> !topicId.isEmpty() && topicId.equals(topic.topicId));
             int toldCount = told.leaders
@@ -74,6 +76,7 @@ public final class Cluster {
             this.name = known.name;
             this.topicId = known.topicId;
             this.internal = known.internal;
+            this.maxBatchBytes = known.maxBatchBytes;
             this.error = known.error;
             this.leaders = known.leaders.clone();
             this.leaderEpochs = known.leaderEpochs.clone();
@@ -93,6 +96,10 @@ public final class Cluster {
 
         public String topicId() {
             return topicId;
+        }
+
+        public int maxBatchBytes() {
+            return maxBatchBytes;
         }
 
         public boolean isInternal() {

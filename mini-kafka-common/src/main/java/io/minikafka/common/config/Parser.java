@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Parses the text of a setting, and says what is allowed: in errors and in {@code docs/reference/settings.md}. */
@@ -51,6 +52,11 @@ public final class Parser<T> {
 
     public static Parser<Long> int64(long min, long max) {
         return number("long", "integer", Long::valueOf, min, max);
+    }
+
+    /** Also accepts the empty text, as the default of a value that the program chooses itself. */
+    public Parser<Optional<T>> optional() {
+        return new Parser<>(type, allowed, text -> text.isEmpty() ? Optional.empty() : Optional.of(parse(text)));
     }
 
     /** A number that may have a fraction. NaN is not allowed. */

@@ -63,11 +63,19 @@ public final class RecordBatchBuilder {
 
     /** Whether one more record stays within the limit. The first record always fits, whatever its size. */
     public boolean hasRoomFor(byte[] key, byte[] value, List<Header> headers, long timestamp) {
-        if (recordCount == 0) {
-            return true;
-        }
+        return recordCount == 0 || sizeWith(key, value, headers, timestamp) <= limit;
+    }
+
+    /** The uncompressed size that a batch with records would have with one more. */
+    public long sizeWith(byte[] key, byte[] value, List<Header> headers, long timestamp) {
         long body = bodyBytes(timestamp - baseTimestamp, offsetCount, key, value, headers);
-        return position + Varint.sizeOf(body) + body <= limit;
+        return position + Varint.sizeOf(body) + body;
+    }
+
+    /** Continues the batch in a larger array. The former one is free afterwards. */
+    public void moveTo(byte[] larger) {
+        System.arraycopy(buffer, 0, larger, 0, position);
+        buffer = larger;
     }
 
     /**
