@@ -25,7 +25,7 @@ interface Clients {
         createTopic(address, Map.of(), topic, partitions, configs);
     }
 
-    /** @param connection further settings that a client needs, such as those of TLS */
+    /** {@code connection} has further settings that a client needs, such as those of TLS. */
     void createTopic(
             String address, Map<String, String> connection, String topic, int partitions, Map<String, String> configs);
 
