@@ -122,23 +122,23 @@ final class Runner {
         Map<String, List<Double>> peers = new HashMap<>();
         List<String> unsettled = new ArrayList<>();
         measured.forEach((system, ofSystem) -> {
-            List<Double> values = values(ofSystem, metric);
-            if (values.isEmpty()) {
-                return;
-            }
-            if (!system.equals(Measurement.OURS)) {
-                peers.put(system, values);
-            }
-            if (benchmark.warmsUp() && !WarmUp.hasSettled(metric, ofSystem)) {
-                unsettled.add(system);
+            for (String variant : List.of("", Benchmark.TUNED)) {
+                List<Double> values = values(ofSystem, metric.name() + variant);
+                if (!values.isEmpty()) {
+                    peers.put(system + variant, values);
+                    if (benchmark.warmsUp() && !WarmUp.hasSettled(metric, ofSystem)) {
+                        unsettled.add(system + variant);
+                    }
+                }
             }
         });
-        return new Measurement(metric, values(measured.get(Measurement.OURS), metric), peers, unsettled);
+        List<Double> ours = Objects.requireNonNullElse(peers.remove(Measurement.OURS), List.of());
+        return new Measurement(metric, ours, peers, unsettled);
     }
 
-    private static List<Double> values(List<Run> runs, Metric metric) {
+    private static List<Double> values(List<Run> runs, String name) {
         return runs.stream()
-                .map(run -> run.figures().get(metric.name()))
+                .map(run -> run.figures().get(name))
                 .filter(Objects::nonNull)
                 .toList();
     }

@@ -10,6 +10,9 @@ import java.util.Optional;
 
 /** A benchmark that runs in the same way for all systems. */
 public interface Benchmark {
+    /** A figure whose name ends with this gets a column of its own, beside that of its system. */
+    String TUNED = ", best settings";
+
     /** The name on the command line, for example {@code produce-100}. */
     String name();
 

@@ -113,7 +113,7 @@ public final class Benchmarks {
         return List.of(
                 acks1(
                                 "produce-100",
-                                "100-byte records, 6 partitions, acks=1, batch.size 16 KiB, linger.ms 5; Mini Kafka's"
+                                "100-byte records, 6 partitions, acks=1, each producer's default batching; Mini Kafka's"
                                         + " producer is idempotent by default, Kafka's is not with acks=1",
                                 2.5)
                         .brokerCpu(HALF),

@@ -5,11 +5,13 @@ import io.minikafka.benchmarks.result.Metric;
 import io.minikafka.benchmarks.system.BrokerSystem;
 import io.minikafka.benchmarks.system.DistantLink;
 import io.minikafka.benchmarks.system.Kafka;
+import io.minikafka.benchmarks.system.Redis;
 import io.minikafka.benchmarks.system.Server;
 import io.minikafka.benchmarks.system.SlowDisk;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,8 +21,7 @@ import java.util.stream.Stream;
 
 /** What each system's own producer achieves without any setting, and with the fixed settings that suit each load best. */
 final class DefaultsBenchmark implements Benchmark {
-    private static final String TUNED = ", best fixed settings";
-    private static final String SHARE = ", default as a share of those";
+    private static final String SHARE = ", as a share of the best settings";
 
     private enum Place {
         LOCAL("", "one broker on the local disk"),
@@ -44,6 +45,7 @@ final class DefaultsBenchmark implements Benchmark {
     private final Place place;
     private final List<ProducerLoad> loads;
     private final Map<Stand, Target> targets = new HashMap<>();
+    private final Map<Stand, Integer> runs = new HashMap<>();
 
     private DefaultsBenchmark(Place place, List<ProducerLoad> loads) {
         this.place = place;
@@ -74,7 +76,9 @@ final class DefaultsBenchmark implements Benchmark {
 
     @Override
     public List<BrokerSystem> peers() {
-        return List.of(new Kafka());
+        return place == Place.LOCAL && loads.contains(ProducerLoad.SIXTEEN)
+                ? List.of(new Kafka(), Redis.synced())
+                : List.of(new Kafka());
     }
 
     @Override
@@ -91,8 +95,7 @@ final class DefaultsBenchmark implements Benchmark {
     public List<Metric> metrics() {
         List<Metric> metrics = new ArrayList<>();
         for (ProducerLoad load : loads) {
-            metrics.add(load.metric(name(), load.text, place == Place.LOCAL ? load.goal() : Goal.NONE));
-            metrics.add(load.metric(name(), load.text + TUNED, Goal.NONE));
+            metrics.add(load.metric(name(), place == Place.LOCAL ? load.goal() : Goal.NONE));
             metrics.add(Metric.higher(name(), load.text + SHARE, "times", Goal.limit(0.85)));
         }
         return metrics;
@@ -136,17 +139,24 @@ final class DefaultsBenchmark implements Benchmark {
 
     @Override
     public Map<String, Double> run(Stand stand) throws IOException, InterruptedException {
+        if (stand.system() instanceof Redis) { // its client has a connection for each thread, and no batching
+            return Map.of(ProducerLoad.SIXTEEN.text, SyncLoad.SIXTEEN.run(stand));
+        }
+        int run = runs.merge(stand, 1, Integer::sum);
         Map<String, Double> figures = new LinkedHashMap<>();
         for (ProducerLoad load : loads) {
-            double byDefault = measure(stand, load, Map.of());
-            double best = Double.NaN;
-            for (Map<String, String> settings : load.candidates()) {
-                double figure = measure(stand, load, settings);
-                best = Double.isNaN(best) || load.ratio(figure, best) > 1 ? figure : best;
+            List<Map<String, String>> order = new ArrayList<>(load.candidates());
+            order.add(Map.of());
+            Collections.rotate(order, run); // the first one follows another load, whose deletion may slow it down
+            for (Map<String, String> settings : order) {
+                figures.merge(
+                        settings.isEmpty() ? load.text : load.text + TUNED,
+                        measure(stand, load, settings),
+                        (best, next) -> load.ratio(next, best) > 1 ? next : best);
             }
-            figures.put(load.text, byDefault);
-            figures.put(load.text + TUNED, best);
-            figures.put(load.text + SHARE, load.ratio(byDefault, best));
+            if (stand.ours()) {
+                figures.put(load.text + SHARE, load.ratio(figures.get(load.text), figures.get(load.text + TUNED)));
+            }
         }
         return figures;
     }

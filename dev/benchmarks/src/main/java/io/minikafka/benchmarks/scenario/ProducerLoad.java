@@ -41,10 +41,10 @@ enum ProducerLoad {
         return factor == 0 ? Goal.NONE : Goal.factor(factor).against(new Kafka().name());
     }
 
-    Metric metric(String benchmark, String name, Goal goal) {
+    Metric metric(String benchmark, Goal goal) {
         return this == RECEIPT
-                ? Metric.lower(benchmark, name, "µs", goal)
-                : Metric.higher(benchmark, name, Work.RATE, goal);
+                ? Metric.lower(benchmark, text, "µs", goal)
+                : Metric.higher(benchmark, text, Work.RATE, goal);
     }
 
     /** The fixed settings that may suit the load best. */
