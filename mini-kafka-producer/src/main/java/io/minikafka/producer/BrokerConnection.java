@@ -18,8 +18,6 @@ final class BrokerConnection {
     /** If requests take this long, the number in flight limits the throughput, and the CPU does not. */
     private static final long SLOW_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
-    private static final IntSupplier NONE = () -> 0;
-
     private final int brokerId;
     private final ClusterClient cluster;
     private final RetryState retry;
@@ -31,7 +29,7 @@ final class BrokerConnection {
     private boolean connecting;
     private long retryAtNanos; // after a failure
     private int inFlight;
-    private IntSupplier blockedOnLast = NONE; // the threads that wait for the last request, while any is in flight
+    private IntSupplier blockedOnLast = () -> 0; // the threads that wait for the last request, while any is in flight
     private long sentNanos; // of the last request
     private long latencyNanos; // of the last response
     /**
@@ -97,7 +95,7 @@ final class BrokerConnection {
     void requestCompleted(long latencyNanos) {
         inFlight--;
         this.latencyNanos = latencyNanos;
-        blockedOnLast = inFlight == 0 ? NONE : blockedOnLast;
+        blockedOnLast = inFlight == 0 ? () -> 0 : blockedOnLast;
         saturated &= inFlight > maxInFlight / 2 && latencyNanos < SLOW_NANOS;
     }
 
