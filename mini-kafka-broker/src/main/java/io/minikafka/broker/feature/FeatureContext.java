@@ -25,85 +25,69 @@ import io.netty.util.concurrent.EventExecutor;
 import java.util.Optional;
 
 /**
- * The components of the core that features may use. Add an accessor when a feature needs it.
+ * The components of the core that features may use. Add one when a feature needs it. Threads: any.
  *
- * <p>Threads: any, except that {@link #thread} and the methods that register a step may be called only during {@link Feature#start}.
+ * @param metadataThread applies changes of the metadata and calls its listeners
+ * @param cleanerThread the only thread that may delete segments
+ * @param workerThread for work that takes too long for an event loop
  */
-public interface FeatureContext {
-
-    BrokerConfig config();
-
-    BrokerClock clock();
-
-    DataFolder folder();
-
-    MetadataStore metadata();
-
-    Authorizer authorizer();
-
-    Topics topics();
-
-    TopicDefaults topicDefaults();
-
-    TopicChanges topicChanges();
-
-    TopicRegistry registry();
-
-    GroupCoordinator groups();
-
-    TransactionCoordinator transactions();
-
-    GroupChanges groupChanges();
-
-    GroupLag groupLag();
-
-    BatchWriter writer();
-
-    RecordHandlers.RecordLimits recordLimits();
-
-    Dispatcher dispatcher();
-
-    BrokerMetrics metrics();
-
-    BudgetWatch budgets();
-
-    Sampler sampler();
-
-    PeriodicTasks periodic();
-
-    /** The thread that applies changes of the metadata and calls its listeners. */
-    EventExecutor metadataThread();
-
-    /** The only thread that may delete segments. */
-    EventExecutor cleanerThread();
-
-    /** The thread for work that takes too long for an event loop. */
-    EventExecutor workerThread();
-
-    /** Creates a thread that starts with its first task and ends when the broker stops. */
-    EventExecutor thread(String name);
-
-    /** Lets the watchdog check that {@code thread} runs its tasks, which starts the thread. Returns {@code thread}. */
-    EventExecutor watch(String description, EventExecutor thread);
-
-    /** New connections to the other brokers, for small messages. Empty on a single broker. */
-    Optional<Peers> newPeers();
-
-    /** As {@link #newPeers}, but on a thread where large messages do not delay the broker's heartbeats. */
-    Optional<Peers> newBulkPeers();
+public record FeatureContext(
+        BrokerConfig config,
+        BrokerClock clock,
+        DataFolder folder,
+        MetadataStore metadata,
+        Authorizer authorizer,
+        Topics topics,
+        TopicDefaults topicDefaults,
+        TopicChanges topicChanges,
+        TopicRegistry registry,
+        GroupCoordinator groups,
+        TransactionCoordinator transactions,
+        GroupChanges groupChanges,
+        GroupLag groupLag,
+        BatchWriter writer,
+        RecordHandlers.RecordLimits recordLimits,
+        Dispatcher dispatcher,
+        BrokerMetrics metrics,
+        BudgetWatch budgets,
+        Sampler sampler,
+        PeriodicTasks periodic,
+        EventExecutor metadataThread,
+        EventExecutor cleanerThread,
+        EventExecutor workerThread,
+        Lifecycle lifecycle) {
 
     /**
-     * Runs {@code step} on the starting thread just before clients are admitted, when the start can no longer wait or fail. Whatever
-     * writes or delivers records has to begin there.
+     * What starts and stops with the broker.
+     *
+     * <p>Threads: any, except that {@link #thread} and the methods that register a step may be called only during {@link Feature#start}.
      */
-    void beforeServing(Runnable step);
+    public interface Lifecycle {
+        /** Creates a thread that starts with its first task and ends when the broker stops. */
+        EventExecutor thread(String name);
 
-    /** Runs {@code step} when a broker of a cluster stops, while it still leads its partitions. A single broker never runs it. */
-    void beforeHandOver(String name, AutoCloseable step);
+        /** Lets the watchdog check that {@code thread} runs its tasks, which starts the thread. Returns {@code thread}. */
+        EventExecutor watch(String description, EventExecutor thread);
 
-    /** Runs {@code step} when the broker stops, before it waits for the requests in flight. */
-    void beforeDrain(String name, AutoCloseable step);
+        /** New connections to the other brokers, for small messages. Empty on a single broker. */
+        Optional<Peers> newPeers();
 
-    /** Runs {@code step} after the requests have drained, and before the threads that were created earlier end. */
-    void onStop(String name, AutoCloseable step);
+        /** As {@link #newPeers}, but on a thread where large messages do not delay the broker's heartbeats. */
+        Optional<Peers> newBulkPeers();
+
+        /**
+         * Runs {@code step} on the starting thread just before clients are admitted, when the start can no longer wait or fail. Whatever
+         * writes or delivers records has to begin there.
+         */
+        void beforeServing(Runnable step);
+
+        /** Runs {@code step} when a broker of a cluster stops, while it still leads its partitions. A single broker never runs it. */
+        void beforeHandOver(String name, AutoCloseable step);
+
+        /** Runs {@code step} when the broker stops, before it waits for the requests in flight. */
+        void beforeDrain(String name, AutoCloseable step);
+
+        /** Runs {@code step} after the requests have drained, and before the threads that were created earlier end. */
+        void onStop(String name, AutoCloseable step);
+    }
 }

@@ -4,6 +4,7 @@ import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.broker.config.ClusterKeys;
 import io.minikafka.broker.config.MessageSizeCheck;
+import io.minikafka.broker.feature.FeatureContext;
 import io.minikafka.broker.feature.bucket.restore.StartRestore;
 import io.minikafka.broker.group.GroupCoordinator;
 import io.minikafka.broker.group.GroupPositions;
@@ -165,14 +166,31 @@ public final class BrokerStart {
             context.dispatcher.with(cluster.forwarding(context.dispatcher));
         }
         TopicChanges changes = new TopicChanges(metadata, registry, defaults, internal, features.bucket);
-        features.start(new CoreParts(
-                context,
-                state,
-                new CoreParts.MetadataParts(
-                        metadata, metadataThread, security.policy().authorizer(), defaults, changes),
-                new CoreParts.RecordParts(folder, logs.cleanerThread(), writer, recordLimits()),
-                groupStart,
-                cluster));
+        features.start(new FeatureContext(
+                config,
+                context.clock,
+                folder,
+                metadata,
+                security.policy().authorizer(),
+                state.topics(),
+                defaults,
+                changes,
+                state.registry(),
+                state.groups(),
+                state.transactions(),
+                state.groupChanges(),
+                groupStart.lag(),
+                writer,
+                recordLimits(),
+                context.dispatcher,
+                context.metrics,
+                features.budgets,
+                groupStart.sampler(),
+                context.threads.periodic(),
+                metadataThread,
+                logs.cleanerThread(),
+                context.worker,
+                new FeatureLifecycle(context, cluster)));
         serveConfigs(metadata, changes, state.groupChanges());
         groupStart.awaitIfEmpty();
         if (cluster != null) {

@@ -87,12 +87,13 @@ public final class BucketFeature implements Feature, Tier {
             backup = new Backup(broker, owner);
             backup.tiered().start();
             broker.metrics().with(new BucketMetrics(backup));
-            broker.onStop("backup", backup);
+            broker.lifecycle().onStop("backup", backup);
             OnDemand<TopicRestores> onDemand = new OnDemand<>(() -> new TopicRestores(broker, backup));
             restores = Optional.of(onDemand);
-            broker.onStop("restores of topics", () -> onDemand.close().ifPresent(built -> built.close()));
-            broker.beforeHandOver("last restore point", backup::saveBeforeHandOver);
-            broker.beforeServing(backup::start);
+            broker.lifecycle()
+                    .onStop("restores of topics", () -> onDemand.close().ifPresent(built -> built.close()));
+            broker.lifecycle().beforeHandOver("last restore point", backup::saveBeforeHandOver);
+            broker.lifecycle().beforeServing(backup::start);
         }
         // This comes last, because another broker may send a step at once, and the handlers are built only once.
         broker.dispatcher()

@@ -59,7 +59,7 @@ public final class BucketPeers {
         this.self = broker.config().brokerId();
         this.url = broker.config().bucket().map(BucketConfig::url).orElse("");
         this.metadata = broker.metadata();
-        this.peers = broker.newBulkPeers();
+        this.peers = broker.lifecycle().newBulkPeers();
     }
 
     /** Forwards a request about the bucket to the driver, unless the client has named a broker. */

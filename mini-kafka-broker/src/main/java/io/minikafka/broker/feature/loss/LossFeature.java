@@ -34,8 +34,8 @@ public final class LossFeature implements Feature {
     @Override
     public void start(FeatureContext broker) {
         allowsWithoutAcls = broker.config().security().allowsWithoutAcls();
-        Executor thread = broker.thread("mini-kafka-loss-checks");
-        Executor planner = broker.thread("mini-kafka-move-plans");
+        Executor thread = broker.lifecycle().thread("mini-kafka-loss-checks");
+        Executor planner = broker.lifecycle().thread("mini-kafka-move-plans");
         broker.dispatcher()
                 .withOnDemand(() -> handlers(broker, thread, planner), ApiMethod.CHECK_LOSS, ApiMethod.PLAN_MOVES);
     }

@@ -44,8 +44,8 @@ public final class MirrorFeature implements Feature {
     public void start(FeatureContext context) {
         broker = context;
         metadata = context.metadata();
-        broker.onStop("mirrors", () -> parts.close().ifPresent(Parts::close));
-        broker.beforeServing(this::serve);
+        broker.lifecycle().onStop("mirrors", () -> parts.close().ifPresent(Parts::close));
+        broker.lifecycle().beforeServing(this::serve);
     }
 
     private void serve() {
@@ -120,7 +120,7 @@ public final class MirrorFeature implements Feature {
                     metadata,
                     broker.registry(),
                     broker.groups(),
-                    broker.newBulkPeers().orElse(null),
+                    broker.lifecycle().newBulkPeers().orElse(null),
                     thread.loop());
             Copier copier = new Copier(target);
             broker.metrics().with(new MirrorMetrics(() -> appliedImage().mirrors(), copier::status));

@@ -60,13 +60,13 @@ public final class QueueFeature implements Feature, Supplier<Queues> {
     @Override
     public void start(FeatureContext context) {
         broker = context;
-        owner = broker.thread("mini-kafka-queues");
-        scans = broker.thread("mini-kafka-queue-scans");
-        broker.beforeDrain("queues", () -> leader.ifBuilt().ifPresent(built -> built.queues.stop()));
-        broker.beforeServing(this::serveWorkers);
-        EventExecutor changes = broker.thread("mini-kafka-queue-changes");
-        EventExecutor counts = broker.thread("mini-kafka-queue-counts");
-        broker.beforeServing(() -> serveRules(changes, counts));
+        owner = broker.lifecycle().thread("mini-kafka-queues");
+        scans = broker.lifecycle().thread("mini-kafka-queue-scans");
+        broker.lifecycle().beforeDrain("queues", () -> leader.ifBuilt().ifPresent(built -> built.queues.stop()));
+        broker.lifecycle().beforeServing(this::serveWorkers);
+        EventExecutor changes = broker.lifecycle().thread("mini-kafka-queue-changes");
+        EventExecutor counts = broker.lifecycle().thread("mini-kafka-queue-counts");
+        broker.lifecycle().beforeServing(() -> serveRules(changes, counts));
         broker.dispatcher()
                 .withOnDemand(
                         () -> new ShareGroupHandlers(
@@ -184,7 +184,7 @@ public final class QueueFeature implements Feature, Supplier<Queues> {
                     new DeadLetterTopics(broker),
                     links.otherLeaders(),
                     broker.clock(),
-                    broker.watch("thread of the queues", owner),
+                    broker.lifecycle().watch("thread of the queues", owner),
                     broker.workerThread(),
                     configured > 0 ? configured : HeapBudgets.QUEUES.bytes()));
             broker.metrics().with(new QueueMemoryMetrics(queues::usedBytes, queues.maxBytes()));
@@ -209,7 +209,7 @@ public final class QueueFeature implements Feature, Supplier<Queues> {
 
         final JobCounts jobs = new JobCounts(
                 new PartitionLeaders(broker.config().brokerId(), broker.metadata()),
-                broker.newPeers(),
+                broker.lifecycle().newPeers(),
                 new GroupSettings(broker.metadata(), broker.config().settings()),
                 new BacklogScans(broker.registry()),
                 scans);
@@ -253,7 +253,7 @@ public final class QueueFeature implements Feature, Supplier<Queues> {
         }
 
         private Peers peers() {
-            return broker.newPeers().orElseThrow();
+            return broker.lifecycle().newPeers().orElseThrow();
         }
     }
 }

@@ -60,13 +60,15 @@ public final class SchemaFeature implements Feature, Supplier<SchemaLookup> {
     public void start(FeatureContext context) {
         broker = context;
         // Each of these threads may wait for the one before it, so they have to end in the opposite order.
-        owner = broker.thread("mini-kafka-schemas");
-        formatsThread = broker.thread("mini-kafka-formats");
-        checksThread = broker.thread("mini-kafka-checks");
-        broker.onStop(
-                "schemas",
-                () -> parts.ifBuilt().ifPresent(built -> built.schemas.close().join()));
-        broker.beforeServing(this::serve);
+        owner = broker.lifecycle().thread("mini-kafka-schemas");
+        formatsThread = broker.lifecycle().thread("mini-kafka-formats");
+        checksThread = broker.lifecycle().thread("mini-kafka-checks");
+        broker.lifecycle()
+                .onStop(
+                        "schemas",
+                        () -> parts.ifBuilt()
+                                .ifPresent(built -> built.schemas.close().join()));
+        broker.lifecycle().beforeServing(this::serve);
         if (broker.metadata().isCluster()) {
             broker.metadataThread().execute(() -> broker.registry().onLeadership(new Elections()));
         }
@@ -160,11 +162,11 @@ public final class SchemaFeature implements Feature, Supplier<SchemaLookup> {
             schemas = new Schemas(
                     topic,
                     new BrokerAsHost(broker.folder(), broker.metadata(), owner),
-                    broker.watch("thread of the schema registry", owner),
+                    broker.lifecycle().watch("thread of the schema registry", owner),
                     formats,
                     broker.config().schemasMaxBytes());
             leader = new SchemaLeader(
-                    schemas, topic, leaders, broker.newBulkPeers().orElse(null));
+                    schemas, topic, leaders, broker.lifecycle().newBulkPeers().orElse(null));
             lookup = new SchemaLookup(leader::get, formats, System::nanoTime);
             broker.metrics()
                     .with(new SchemaMetrics(schemas::stats, broker.config().schemasMaxBytes()));
