@@ -127,11 +127,6 @@ public final class ClusterRequests {
                 metadata::newest, this::damage, () -> quorum().exceptionally(failure -> Optional.empty()));
     }
 
-    /** All nodes of the cluster, as far as this one knows. */
-    public Map<Integer, BrokerImage> brokers() {
-        return metadata.newest().brokers();
-    }
-
     public DescribeCluster.Result describe() {
         MetadataImage image = metadata.newest();
         Set<Integer> voters = voter.voters();

@@ -18,24 +18,15 @@ import java.util.function.Supplier;
  * Tells an operator what stopping or removing a broker would do. It needs only the voters from the controller.
  *
  * <p>Threads: any.
+ *
+ * @param quorum asks the controller; empty if none answers
  */
-public final class OperationChecks {
+public record OperationChecks(
+        Supplier<MetadataImage> image,
+        Supplier<ReportedDamage> damage,
+        Supplier<CompletableFuture<Optional<QuorumState>>> quorum) {
     private static final String NO_CONTROLLER =
             "the cluster has no controller; start brokers until more than half of the voters run";
-
-    private final Supplier<MetadataImage> image;
-    private final Supplier<ReportedDamage> damage;
-    private final Supplier<CompletableFuture<Optional<QuorumState>>> quorum;
-
-    /** @param quorum asks the controller; empty if none answers */
-    OperationChecks(
-            Supplier<MetadataImage> image,
-            Supplier<ReportedDamage> damage,
-            Supplier<CompletableFuture<Optional<QuorumState>>> quorum) {
-        this.image = image;
-        this.damage = damage;
-        this.quorum = quorum;
-    }
 
     public CompletableFuture<CheckStop.Result> stop(CheckStop.Request request) {
         return quorum.get()

@@ -31,21 +31,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 
-/** {@code alterOffsets}: finds the new offsets in the logs, and has the group coordinator commit them. */
-public final class AlterOffsetsHandler implements Handler<AlterOffsets.Request, AlterOffsets.Result> {
-    private final OffsetLookup lookup;
-    private final LeaderOffsets others;
-    private final GroupCoordinator groups;
-    private final Offload offload;
-
-    /** @param others finds offsets in partitions that this broker does not lead */
-    public AlterOffsetsHandler(OffsetLookup lookup, LeaderOffsets others, GroupCoordinator groups, Offload offload) {
-        this.lookup = lookup;
-        this.others = others;
-        this.groups = groups;
-        this.offload = offload;
-    }
-
+/**
+ * {@code alterOffsets}: finds the new offsets in the logs, and has the group coordinator commit them.
+ *
+ * @param others finds offsets in partitions that this broker does not lead
+ */
+public record AlterOffsetsHandler(OffsetLookup lookup, LeaderOffsets others, GroupCoordinator groups, Offload offload)
+        implements Handler<AlterOffsets.Request, AlterOffsets.Result> {
     @Override
     public void handle(AlterOffsets.Request request, Exchange<AlterOffsets.Result> exchange) {
         OffsetSearch search = new OffsetSearch("alterOffsets");

@@ -2,6 +2,7 @@ package io.minikafka.broker.http;
 
 import io.minikafka.broker.request.Client;
 import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.api.Lists;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.List;
 import java.util.Optional;
@@ -82,11 +83,7 @@ record HealthRoutes(Readiness readiness, SameOrigin sameOrigin, Optional<HttpLog
         return HttpAnswer.json(HttpResponseStatus.SERVICE_UNAVAILABLE, out -> {
             out.writeStartObject();
             out.writeStringField("status", status);
-            out.writeArrayFieldStart("problems");
-            for (String problem : problems) {
-                out.writeString(problem);
-            }
-            out.writeEndArray();
+            Lists.writeStrings(out, "problems", problems);
             out.writeEndObject();
         });
     }

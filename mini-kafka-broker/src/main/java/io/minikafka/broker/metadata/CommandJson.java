@@ -10,11 +10,11 @@ import io.minikafka.broker.metadata.MetadataCommand.CreateTopic;
 import io.minikafka.broker.metadata.MetadataCommand.DeleteTopic;
 import io.minikafka.broker.metadata.MetadataCommand.ReserveProducerIds;
 import io.minikafka.broker.security.SecurityJson;
+import io.minikafka.common.api.Lists;
 import io.minikafka.common.api.ReplicaAssignment;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
 import java.io.IOException;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -120,7 +120,7 @@ public final class CommandJson {
             case FinishRestore finish -> {
                 out.writeStringField("finishRestore", finish.name());
                 out.writeStringField("topicId", finish.topicId());
-                TopicJson.writeConfigs(out, "set", finish.set());
+                Lists.writeTexts(out, "set", finish.set());
             }
             case ChangeSecurity security -> {
                 out.writeFieldName("security");
@@ -142,12 +142,12 @@ public final class CommandJson {
 
     private static void writeExpected(JsonGenerator out, Optional<Map<String, String>> expected) throws IOException {
         if (expected.isPresent()) {
-            TopicJson.writeConfigs(out, "expected", expected.get());
+            Lists.writeTexts(out, "expected", expected.get());
         }
     }
 
     private static void writeEdits(JsonGenerator out, Map<String, String> set, Set<String> unset) throws IOException {
-        TopicJson.writeConfigs(out, "set", set);
-        MirrorJson.writeStrings(out, "unset", List.copyOf(unset));
+        Lists.writeTexts(out, "set", set);
+        Lists.writeStrings(out, "unset", unset);
     }
 }

@@ -12,6 +12,7 @@ import io.minikafka.broker.metadata.MetadataChange.RemoveBroker;
 import io.minikafka.broker.metadata.MetadataChange.RemoveTopic;
 import io.minikafka.broker.security.SecurityJson;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.Lists;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
 import java.io.IOException;
@@ -101,18 +102,18 @@ public final class EntryJson {
                 out.writeNumberField("leaveIsrs", leave.broker());
                 Json.writeObjects(out, "topics", List.copyOf(leave.leaders().entrySet()), (json, topic) -> {
                     json.writeStringField("name", topic.getKey());
-                    TopicJson.writeBrokers(json, "leaders", topic.getValue());
+                    Lists.writeInts(json, "leaders", topic.getValue());
                 });
             }
             case PutBroker put -> Json.writeObject(out, "putBroker", put.broker(), MetadataJson::writeFields);
             case RemoveBroker remove -> out.writeNumberField("removeBroker", remove.id());
             case PutBrokerConfigs put -> {
                 out.writeNumberField("putBrokerConfigs", put.broker());
-                TopicJson.writeConfigs(out, "configs", put.configs());
+                Lists.writeTexts(out, "configs", put.configs());
             }
             case PutGroupConfigs put -> {
                 out.writeStringField("putGroupConfigs", put.group());
-                TopicJson.writeConfigs(out, "configs", put.configs());
+                Lists.writeTexts(out, "configs", put.configs());
             }
             case ChangeSecurity security -> {
                 out.writeFieldName("security");

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.minikafka.broker.security.SecurityImage;
 import io.minikafka.broker.security.SecurityJson;
 import io.minikafka.common.api.Endpoint;
+import io.minikafka.common.api.Lists;
 import io.minikafka.common.api.NodeRole;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -199,14 +200,14 @@ public final class MetadataJson {
     private static void write(JsonGenerator out, BrokerConfigs configs) throws IOException {
         Json.writeObjects(out, "brokerConfigs", configs.byBroker().keySet(), (fields, broker) -> {
             fields.writeNumberField("broker", broker);
-            TopicJson.writeConfigs(fields, "configs", configs.of(broker));
+            Lists.writeTexts(fields, "configs", configs.of(broker));
         });
     }
 
     private static void write(JsonGenerator out, GroupConfigs configs) throws IOException {
         Json.writeObjects(out, "groupConfigs", configs.byGroup().keySet(), (fields, group) -> {
             fields.writeStringField("group", group);
-            TopicJson.writeConfigs(fields, "configs", configs.stored(group));
+            Lists.writeTexts(fields, "configs", configs.stored(group));
         });
     }
 

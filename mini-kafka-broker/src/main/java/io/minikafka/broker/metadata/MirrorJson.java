@@ -1,6 +1,7 @@
 package io.minikafka.broker.metadata;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.minikafka.common.api.Lists;
 import io.minikafka.common.mirror.MirrorState;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
@@ -66,7 +67,7 @@ final class MirrorJson {
                     (fields, kind) -> writeFingerprints(fields, kind, history.copied(kind)));
         }
         if (!history.left().isEmpty()) {
-            writeStrings(out, "left", history.left());
+            Lists.writeStrings(out, "left", history.left());
         }
         if (!history.topics().equals(MirrorTopics.NONE)) {
             history.topics().addTo(JsonObject.EMPTY).writeFields(out);
@@ -76,15 +77,10 @@ final class MirrorJson {
     private static void writeFingerprints(JsonGenerator out, MirrorHistory.Kind kind, Set<Long> fingerprints)
             throws IOException {
         out.writeStringField("kind", kind.name().toLowerCase(Locale.ROOT));
-        writeStrings(
+        Lists.writeStrings(
                 out,
                 "fingerprints",
                 fingerprints.stream().map(HexFormat.of()::toHexDigits).sorted().toList());
-    }
-
-    static void writeStrings(JsonGenerator out, String name, List<String> strings) throws IOException {
-        out.writeFieldName(name);
-        out.writeArray(strings.toArray(String[]::new), 0, strings.size());
     }
 
     private static Optional<Map<String, String>> readSourceConfig(JsonObject in) {
@@ -95,7 +91,7 @@ final class MirrorJson {
         out.writeStringField("name", mirror.name());
         out.writeStringField("source", mirror.source());
         if (!mirror.sourceConfig().isEmpty()) {
-            TopicJson.writeConfigs(out, SOURCE_CONFIG, mirror.sourceConfig());
+            Lists.writeTexts(out, SOURCE_CONFIG, mirror.sourceConfig());
         }
         out.writeStringField("sourceClusterId", mirror.sourceClusterId());
         out.writeStringField("topics", mirror.topics());
@@ -240,14 +236,13 @@ final class MirrorJson {
                 writeState(out, change.next(), change.forced(), change.deleteWhenDone());
                 out.writeNumberField("nowMs", change.nowMs());
                 if (!change.left().isEmpty()) {
-                    writeStrings(out, "left", change.left());
+                    Lists.writeStrings(out, "left", change.left());
                 }
             }
             case MirrorCommand.Reconfigure change -> {
                 out.writeStringField("action", "reconfigure");
                 if (change.sourceConfig().isPresent()) {
-                    TopicJson.writeConfigs(
-                            out, SOURCE_CONFIG, change.sourceConfig().get());
+                    Lists.writeTexts(out, SOURCE_CONFIG, change.sourceConfig().get());
                 }
                 if (change.bytesPerSecond().isPresent()) {
                     out.writeNumberField(
@@ -266,7 +261,7 @@ final class MirrorJson {
             case MirrorCommand.Leave leave -> {
                 out.writeStringField("action", "leave");
                 out.writeNumberField("createdMs", leave.createdMs());
-                writeStrings(out, "left", leave.sentences());
+                Lists.writeStrings(out, "left", leave.sentences());
             }
             case MirrorCommand.ListTopics list -> {
                 out.writeStringField("action", "listTopics");
@@ -292,7 +287,7 @@ final class MirrorJson {
                 out.writeStringField("action", "follow");
                 out.writeNumberField("partitions", follow.partitions());
                 out.writeNumberField("initialPartitions", follow.initialPartitions());
-                TopicJson.writeConfigs(out, "configs", follow.configs());
+                Lists.writeTexts(out, "configs", follow.configs());
             }
             case MirrorCommand.Advance advance -> {
                 out.writeStringField("action", "advance");

@@ -1,6 +1,7 @@
 package io.minikafka.broker.metadata;
 
 import io.minikafka.broker.storage.FileSystem;
+import io.minikafka.common.api.Lists;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -44,7 +45,7 @@ final class SourceConfigsFile {
             out.writeNumberField("format", MetadataJson.FORMAT);
             out.writeObjectFieldStart("mirrors");
             for (Map.Entry<String, Map<String, String>> mirror : configs.entrySet()) {
-                TopicJson.writeConfigs(out, mirror.getKey(), mirror.getValue());
+                Lists.writeTexts(out, mirror.getKey(), mirror.getValue());
             }
             out.writeEndObject();
             out.writeEndObject();

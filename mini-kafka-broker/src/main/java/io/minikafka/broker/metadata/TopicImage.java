@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * A topic in the metadata.
@@ -110,101 +111,31 @@ public record TopicImage(
     }
 
     public TopicImage withInitialPartitions(int count) {
-        return new TopicImage(
-                name,
-                topicId,
-                replicas,
-                replicationFactor,
-                configs,
-                createdMs,
-                mirror,
-                count,
-                restore,
-                deadLetterSources);
+        return changed(copy -> copy.initialPartitions = count);
     }
 
     TopicImage withConfigs(Map<String, String> newConfigs) {
-        return new TopicImage(
-                name,
-                topicId,
-                replicas,
-                replicationFactor,
-                newConfigs,
-                createdMs,
-                mirror,
-                initialPartitions,
-                restore,
-                deadLetterSources);
+        return changed(copy -> copy.configs = newConfigs);
     }
 
     public TopicImage withReplicationFactor(int newFactor) {
-        return new TopicImage(
-                name,
-                topicId,
-                replicas,
-                newFactor,
-                configs,
-                createdMs,
-                mirror,
-                initialPartitions,
-                restore,
-                deadLetterSources);
+        return changed(copy -> copy.replicationFactor = newFactor);
     }
 
     public TopicImage withReplicas(List<PartitionImage> newReplicas) {
-        return new TopicImage(
-                name,
-                topicId,
-                newReplicas,
-                replicationFactor,
-                configs,
-                createdMs,
-                mirror,
-                initialPartitions,
-                restore,
-                deadLetterSources);
+        return changed(copy -> copy.replicas = newReplicas);
     }
 
     public TopicImage withMirror(Optional<TopicMirror> newMirror) {
-        return new TopicImage(
-                name,
-                topicId,
-                replicas,
-                replicationFactor,
-                configs,
-                createdMs,
-                newMirror,
-                initialPartitions,
-                restore,
-                deadLetterSources);
+        return changed(copy -> copy.mirror = newMirror);
     }
 
     public TopicImage withRestore(TopicRestore from) {
-        return new TopicImage(
-                name,
-                topicId,
-                replicas,
-                replicationFactor,
-                configs,
-                createdMs,
-                mirror,
-                initialPartitions,
-                Optional.of(from),
-                deadLetterSources);
+        return changed(copy -> copy.restore = Optional.of(from));
     }
 
     public TopicImage withDeadLetterSources(List<String> sources) {
-        return new TopicImage(
-                name,
-                topicId,
-                replicas,
-                replicationFactor,
-                configs,
-                createdMs,
-                mirror,
-                initialPartitions,
-                restore,
-                sources);
+        return changed(copy -> copy.deadLetterSources = sources);
     }
 
     public boolean isBeingRestored() {
@@ -272,5 +203,32 @@ public record TopicImage(
             partitions.add(new TopicPartition(name, partition));
         }
         return partitions;
+    }
+
+    private TopicImage changed(Consumer<Copy> change) {
+        Copy copy = new Copy();
+        change.accept(copy);
+        return new TopicImage(
+                name,
+                topicId,
+                copy.replicas,
+                copy.replicationFactor,
+                copy.configs,
+                createdMs,
+                copy.mirror,
+                copy.initialPartitions,
+                copy.restore,
+                copy.deadLetterSources);
+    }
+
+    /** The parts that a command can replace. */
+    private final class Copy {
+        List<PartitionImage> replicas = replicas();
+        int replicationFactor = replicationFactor();
+        Map<String, String> configs = configs();
+        Optional<TopicMirror> mirror = mirror();
+        int initialPartitions = initialPartitions();
+        Optional<TopicRestore> restore = restore();
+        List<String> deadLetterSources = deadLetterSources();
     }
 }

@@ -1,6 +1,7 @@
 package io.minikafka.broker.metadata;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.minikafka.common.api.Lists;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
 import java.io.IOException;
@@ -76,9 +77,9 @@ final class TopicJson {
         if (topic.createdMs() != TopicImage.UNKNOWN) {
             out.writeNumberField("createdMs", topic.createdMs());
         }
-        writeConfigs(out, "configs", topic.configs());
+        Lists.writeTexts(out, "configs", topic.configs());
         if (!topic.deadLetterSources().isEmpty()) {
-            MirrorJson.writeStrings(out, "deadLetterSources", topic.deadLetterSources());
+            Lists.writeStrings(out, "deadLetterSources", topic.deadLetterSources());
         }
         if (topic.restore().isPresent()) {
             topic.restore().get().write(out);
@@ -91,17 +92,9 @@ final class TopicJson {
         }
     }
 
-    static void writeConfigs(JsonGenerator out, String name, Map<String, String> configs) throws IOException {
-        out.writeObjectFieldStart(name);
-        for (Map.Entry<String, String> config : configs.entrySet()) {
-            out.writeStringField(config.getKey(), config.getValue());
-        }
-        out.writeEndObject();
-    }
-
     static void writeFields(JsonGenerator out, PartitionImage partition) throws IOException {
-        writeBrokers(out, "replicas", partition.replicas());
-        writeBrokers(out, "isr", partition.isr());
+        Lists.writeInts(out, "replicas", partition.replicas());
+        Lists.writeInts(out, "isr", partition.isr());
         out.writeNumberField("leader", partition.leader());
         out.writeNumberField("leaderEpoch", partition.leaderEpoch());
         out.writeNumberField("partitionEpoch", partition.partitionEpoch());
@@ -119,12 +112,7 @@ final class TopicJson {
 
     private static void writeUnlessEmpty(JsonGenerator out, String name, List<Integer> brokers) throws IOException {
         if (!brokers.isEmpty()) {
-            writeBrokers(out, name, brokers);
+            Lists.writeInts(out, name, brokers);
         }
-    }
-
-    static void writeBrokers(JsonGenerator out, String name, List<Integer> brokers) throws IOException {
-        out.writeFieldName(name);
-        out.writeArray(brokers.stream().mapToInt(Integer::intValue).toArray(), 0, brokers.size());
     }
 }

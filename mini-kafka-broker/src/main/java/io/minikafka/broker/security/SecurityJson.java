@@ -11,6 +11,7 @@ import io.minikafka.broker.security.SecurityChange.RemoveToken;
 import io.minikafka.broker.security.SecurityChange.RemoveUser;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.api.Acls;
+import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.sasl.ScramMechanism;
 import java.io.IOException;
@@ -52,16 +53,8 @@ public final class SecurityJson {
     /** Writes the fields of an object. */
     public static void writeFields(JsonGenerator out, SecurityImage image) throws IOException {
         out.writeStringField("cookieKey", image.cookieKey());
-        out.writeArrayFieldStart("users");
-        for (UserImage user : new TreeMap<>(image.users()).values()) {
-            write(out, user);
-        }
-        out.writeEndArray();
-        out.writeArrayFieldStart("tokens");
-        for (TokenImage token : new TreeMap<>(image.tokens()).values()) {
-            write(out, token);
-        }
-        out.writeEndArray();
+        Json.writeObjects(out, "users", new TreeMap<>(image.users()).values(), SecurityJson::writeFields);
+        Json.writeObjects(out, "tokens", new TreeMap<>(image.tokens()).values(), SecurityJson::writeFields);
         writeAcls(out, image.acls());
         out.writeArrayFieldStart("quotas");
         for (Map.Entry<QuotaEntity, Map<String, Double>> quotas : image.quotas().entrySet()) {
@@ -116,27 +109,15 @@ public final class SecurityJson {
         out.writeStartObject();
         switch (change) {
             case PutUser put -> {
-                out.writeFieldName("putUser");
-                write(out, put.user());
+                Json.writeObject(out, "putUser", put.user(), SecurityJson::writeFields);
                 out.writeNumberField("replaces", put.replaces());
                 writeAcls(out, put.acls());
             }
             case RemoveUser remove -> out.writeStringField("removeUser", remove.name());
-            case PutToken put -> {
-                out.writeFieldName("putToken");
-                write(out, put.token());
-            }
+            case PutToken put -> Json.writeObject(out, "putToken", put.token(), SecurityJson::writeFields);
             case RemoveToken remove -> out.writeStringField("removeToken", remove.id());
-            case PutAcls put -> {
-                out.writeObjectFieldStart("putAcls");
-                writeAcls(out, put.acls());
-                out.writeEndObject();
-            }
-            case RemoveAcls remove -> {
-                out.writeObjectFieldStart("removeAcls");
-                writeAcls(out, remove.acls());
-                out.writeEndObject();
-            }
+            case PutAcls put -> Json.writeObject(out, "putAcls", put.acls(), SecurityJson::writeAcls);
+            case RemoveAcls remove -> Json.writeObject(out, "removeAcls", remove.acls(), SecurityJson::writeAcls);
             case ChangeQuotas quotas -> {
                 out.writeFieldName("putQuotas");
                 write(out, quotas.entity(), quotas.quotas());
@@ -172,8 +153,7 @@ public final class SecurityJson {
                 credentials);
     }
 
-    private static void write(JsonGenerator out, UserImage user) throws IOException {
-        out.writeStartObject();
+    private static void writeFields(JsonGenerator out, UserImage user) throws IOException {
         out.writeStringField("name", user.name());
         out.writeBooleanField("admin", user.admin());
         out.writeNumberField("passwordVersion", user.passwordVersion());
@@ -189,7 +169,6 @@ public final class SecurityJson {
             out.writeEndObject();
         }
         out.writeEndObject();
-        out.writeEndObject();
     }
 
     private static TokenImage readToken(JsonObject in) {
@@ -201,14 +180,12 @@ public final class SecurityJson {
                 in.int64("expiresMs", 0, Long.MAX_VALUE));
     }
 
-    private static void write(JsonGenerator out, TokenImage token) throws IOException {
-        out.writeStartObject();
+    private static void writeFields(JsonGenerator out, TokenImage token) throws IOException {
         out.writeStringField("id", token.id());
         out.writeStringField("user", token.user());
         out.writeStringField("sha256", token.sha256());
         out.writeNumberField("createdMs", token.createdMs());
         out.writeNumberField("expiresMs", token.expiresMs());
-        out.writeEndObject();
     }
 
     private static Logouts.Session readSession(JsonObject in) {

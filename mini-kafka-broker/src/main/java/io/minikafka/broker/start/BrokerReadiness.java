@@ -19,35 +19,19 @@ import java.util.function.Supplier;
 /**
  * The broker is ready if the groups are loaded, every partition accepts appends, no read or write hangs, the {@link Watchdog} has found no problem,
  * and, in a cluster, the controller counts on this broker. Until the logs are recovered, the {@link StartGate} responds.
+ *
+ * @param cluster null for a single broker
  */
-public final class BrokerReadiness implements Readiness {
+public record BrokerReadiness(
+        GroupCoordinator groups,
+        TopicRegistry topics,
+        Watchdog watchdog,
+        DiskWatch disk,
+        ClusterStart cluster,
+        int brokerId,
+        Supplier<MetadataImage> metadata)
+        implements Readiness {
     private static final int NAMED = 10;
-
-    private final GroupCoordinator groups;
-    private final TopicRegistry topics;
-    private final Watchdog watchdog;
-    private final DiskWatch disk;
-    private final ClusterStart cluster;
-    private final int brokerId;
-    private final Supplier<MetadataImage> metadata;
-
-    /** @param cluster null for a single broker */
-    BrokerReadiness(
-            GroupCoordinator groups,
-            TopicRegistry topics,
-            Watchdog watchdog,
-            DiskWatch disk,
-            ClusterStart cluster,
-            int brokerId,
-            Supplier<MetadataImage> metadata) {
-        this.brokerId = brokerId;
-        this.metadata = metadata;
-        this.groups = groups;
-        this.topics = topics;
-        this.watchdog = watchdog;
-        this.disk = disk;
-        this.cluster = cluster;
-    }
 
     @Override
     public List<String> problems() {

@@ -30,20 +30,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** Alters the settings of brokers that are in {@link DynamicKeys}. Threads: any. */
-public final class BrokerChanges {
-    private final MetadataStore metadata;
-    private final BrokerSettings settings;
-    private final TopicDefaults defaults;
-    private final InternalConfigs internal;
-
-    public BrokerChanges(
-            MetadataStore metadata, BrokerSettings settings, TopicDefaults defaults, InternalConfigs internal) {
-        this.metadata = metadata;
-        this.settings = settings;
-        this.defaults = defaults;
-        this.internal = internal;
-    }
-
+public record BrokerChanges(
+        MetadataStore metadata, BrokerSettings settings, TopicDefaults defaults, InternalConfigs internal) {
     /**
      * Sets and unsets settings, all or none. They are stored, and apply on this broker, when the future completes. Fails with a {@link
      * BrokerException}: KAFKA_INVALID_REQUEST for a setting or a broker that cannot be changed, INVALID_CONFIG for a wrong value.

@@ -2,12 +2,11 @@ package io.minikafka.broker.transaction;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.minikafka.broker.coordinator.StateRecord;
+import io.minikafka.common.api.Lists;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -33,7 +32,7 @@ final class TransactionRecords {
     }
 
     static byte[] key(String transactionalId) {
-        return bytes(out -> {
+        return Json.bytes(out -> {
             out.writeStartObject();
             out.writeStringField("type", TYPE);
             out.writeStringField("transactionalId", transactionalId);
@@ -50,7 +49,7 @@ final class TransactionRecords {
     static byte[] value(TransactionMetadata metadata) {
         ProducerEpochs epochs = metadata.epochs();
         boolean sameId = epochs.last().producerId() == epochs.current().producerId();
-        return bytes(out -> {
+        return Json.bytes(out -> {
             out.writeStartObject();
             out.writeStringField("state", metadata.state().text());
             out.writeNumberField("producerId", epochs.current().producerId());
@@ -84,11 +83,7 @@ final class TransactionRecords {
         Json.writeObjects(out, name, byTopic.entrySet(), (fields, topic) -> {
             fields.writeStringField("topic", topic.getKey().name());
             fields.writeStringField("topicId", topic.getKey().id());
-            fields.writeArrayFieldStart("partitions");
-            for (int partition : topic.getValue()) {
-                fields.writeNumber(partition);
-            }
-            fields.writeEndArray();
+            Lists.writeInts(fields, "partitions", topic.getValue());
         });
     }
 
@@ -137,15 +132,5 @@ final class TransactionRecords {
         return in.int32s("partitions").stream()
                 .map(partition -> new TransactionPartition(topic, topicId, partition))
                 .toList();
-    }
-
-    private static byte[] bytes(Json.Writer value) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream(256);
-        try {
-            Json.write(bytes, value);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return bytes.toByteArray();
     }
 }

@@ -230,8 +230,7 @@ final class ResetOffsets {
     }
 
     private void printJson(TopicPartition partition, OffsetReset reset) {
-        streams.out().json(out -> {
-            out.writeStartObject();
+        streams.out().jsonObject(out -> {
             out.writeStringField("groupId", groupId);
             out.writeStringField("topic", partition.topic());
             out.writeNumberField("partition", partition.partition());
@@ -242,7 +241,6 @@ final class ResetOffsets {
             }
             out.writeNumberField("offset", reset.newOffset());
             out.writeBooleanField("dryRun", consent.isDryRun());
-            out.writeEndObject();
         });
     }
 }

@@ -3,6 +3,7 @@ package io.minikafka.cli.setup;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.SafeText;
+import io.minikafka.common.api.Lists;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -116,11 +117,7 @@ record Change(
         out.writeEndObject();
         out.writeBooleanField("needsConfirmation", needsConfirmation());
         out.writeBooleanField("dryRun", dryRun);
-        out.writeArrayFieldStart("effects");
-        for (String effect : effects) {
-            out.writeString(effect);
-        }
-        out.writeEndArray();
+        Lists.writeStrings(out, "effects", effects);
         out.writeStringField("clusterId", clusterId);
         out.writeEndObject();
     }

@@ -16,11 +16,9 @@ import java.util.stream.Collectors;
 /**
  * How the configs of a topic or group change.
  *
- * @param before the values that apply now, including defaults
- * @param after those that apply afterwards
+ * @param after the values that apply afterwards, including defaults
  */
-record ConfigDiff(
-        ConfigChanges changes, Map<String, String> before, Map<String, String> after, List<Change.Field> fields) {
+record ConfigDiff(ConfigChanges changes, Map<String, String> after, List<Change.Field> fields) {
     /** A wanted value that equals the broker's default is set too, because that default may change. */
     static ConfigDiff of(List<ConfigEntry> current, Map<String, String> wanted, boolean prune) {
         Map<String, String> own = own(current);
@@ -46,7 +44,7 @@ record ConfigDiff(
                 fields.add(new Change.Field(name, shown(name, before), shown(name, after) + " (default)"));
             }
         }
-        return new ConfigDiff(changes, before, after, fields);
+        return new ConfigDiff(changes, after, fields);
     }
 
     /** The configs that were set for the topic or group itself. */

@@ -44,7 +44,7 @@ public final class Output {
 
     /** Prints one line of JSON. */
     public void json(Json.Writer value) {
-        encodedJson(Json.text(value).getBytes(StandardCharsets.UTF_8));
+        encodedJson(Json.bytes(value));
     }
 
     /** Prints one line with a JSON object, whose fields {@code fields} writes. */

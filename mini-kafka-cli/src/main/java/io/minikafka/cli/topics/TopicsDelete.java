@@ -139,8 +139,7 @@ public final class TopicsDelete extends ClientCommand {
             Optional<TopicSummary> summary = logs.map(all -> TopicSummary.of(topic.name(), all));
             Optional<Long> bucketBytes = tiered.bytesOf(topic.name());
             Optional<String> restore = hint.command(topic.name());
-            streams.out().json(out -> {
-                out.writeStartObject();
+            streams.out().jsonObject(out -> {
                 out.writeStringField("name", topic.name());
                 if (summary.isPresent()) {
                     out.writeNumberField("records", summary.get().records());
@@ -154,7 +153,6 @@ public final class TopicsDelete extends ClientCommand {
                 }
                 out.writeBooleanField("deleted", !consent.isDryRun());
                 out.writeBooleanField("dryRun", consent.isDryRun());
-                out.writeEndObject();
             });
         }
     }

@@ -1,6 +1,5 @@
 package io.minikafka.cli.topics;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.minikafka.admin.ConfigEntry;
 import io.minikafka.admin.LogDescription;
 import io.minikafka.admin.LogDirDescription;
@@ -14,9 +13,9 @@ import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.TextTable;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.Lists;
 import io.minikafka.common.config.SettingText;
 import io.minikafka.common.rpc.Json;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -131,14 +130,6 @@ public final class TopicsDescribe extends SessionCommand {
                 : brokers.stream().map(String::valueOf).collect(Collectors.joining(","));
     }
 
-    private static void writeIds(JsonGenerator out, String name, List<Integer> brokers) throws IOException {
-        out.writeArrayFieldStart(name);
-        for (int broker : brokers) {
-            out.writeNumber(broker);
-        }
-        out.writeEndArray();
-    }
-
     private void printJson(
             TopicDescription topic,
             Map<TopicPartition, LogDescription> logs,
@@ -157,9 +148,9 @@ public final class TopicsDescribe extends SessionCommand {
             Json.writeObjects(out, "partitions", topic.partitions(), (fields, partition) -> {
                 fields.writeNumberField("partition", partition.partition());
                 fields.writeNumberField("leader", partition.leader().orElse(-1));
-                writeIds(fields, "replicas", partition.replicas());
-                writeIds(fields, "isr", partition.isr());
-                writeIds(fields, "offlineReplicas", partition.offlineReplicas());
+                Lists.writeInts(fields, "replicas", partition.replicas());
+                Lists.writeInts(fields, "isr", partition.isr());
+                Lists.writeInts(fields, "offlineReplicas", partition.offlineReplicas());
                 LogDescription log = logs.get(new TopicPartition(topic.name(), partition.partition()));
                 if (log != null) {
                     fields.writeNumberField("logStartOffset", log.logStartOffset());

@@ -99,15 +99,13 @@ public final class TopicsTrim extends ClientCommand {
                     .line(consent.isDryRun() ? what + " would be deleted; nothing was changed" : what + " deleted");
             return;
         }
-        cuts.forEach(cut -> streams.out().json(out -> {
-            out.writeStartObject();
+        cuts.forEach(cut -> streams.out().jsonObject(out -> {
             out.writeStringField("topic", cut.partition().topic());
             out.writeNumberField("partition", cut.partition().partition());
             out.writeNumberField("logStartOffsetBefore", cut.oldStart());
             out.writeNumberField("logStartOffset", cut.newStart());
             out.writeNumberField("records", cut.records());
             out.writeBooleanField("dryRun", consent.isDryRun());
-            out.writeEndObject();
         }));
     }
 }

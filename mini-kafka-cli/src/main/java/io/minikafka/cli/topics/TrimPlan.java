@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Which records {@code topics trim} deletes. */
-final class TrimPlan {
+record TrimPlan(Session session, StartPlace before) {
     /** The offset of the first record of a partition, before and after. */
     record Cut(TopicPartition partition, String topicId, long oldStart, long newStart) {
         DeleteRecords.Partition element() {
@@ -26,14 +26,6 @@ final class TrimPlan {
         long records() {
             return newStart - oldStart;
         }
-    }
-
-    private final Session session;
-    private final StartPlace before;
-
-    TrimPlan(Session session, StartPlace before) {
-        this.session = session;
-        this.before = before;
     }
 
     /**

@@ -84,12 +84,10 @@ public final class TransactionsAbort extends SessionCommand {
             request.run();
         }
         if (common.json()) {
-            streams.out().json(out -> {
-                out.writeStartObject();
+            streams.out().jsonObject(out -> {
                 out.writeStringField("target", target);
                 out.writeBooleanField("aborted", !consent.isDryRun());
                 out.writeBooleanField("dryRun", consent.isDryRun());
-                out.writeEndObject();
             });
         } else {
             streams.out()

@@ -21,7 +21,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Reads and writes the lists that several messages have. */
-final class Lists {
+public final class Lists {
     private static final int MAX_SHORT_LIST = 1000;
 
     private Lists() {}
@@ -114,7 +114,7 @@ final class Lists {
                 && elements.stream().allMatch(element -> error.apply(element).isPresent());
     }
 
-    static void writeStrings(JsonGenerator out, String name, List<String> elements) throws IOException {
+    public static void writeStrings(JsonGenerator out, String name, Iterable<String> elements) throws IOException {
         out.writeArrayFieldStart(name);
         for (String element : elements) {
             out.writeString(element);
@@ -122,7 +122,7 @@ final class Lists {
         out.writeEndArray();
     }
 
-    static void writeInts(JsonGenerator out, String name, List<Integer> elements) throws IOException {
+    public static void writeInts(JsonGenerator out, String name, Iterable<Integer> elements) throws IOException {
         out.writeArrayFieldStart(name);
         for (int element : elements) {
             out.writeNumber(element);
@@ -192,7 +192,7 @@ final class Lists {
                 name, Arrays.stream(constants).map(one -> "\"" + one + "\"").collect(Collectors.joining(" or ")));
     }
 
-    static void writeTexts(JsonGenerator out, String name, Map<String, String> texts) throws IOException {
+    public static void writeTexts(JsonGenerator out, String name, Map<String, String> texts) throws IOException {
         out.writeObjectFieldStart(name);
         for (Map.Entry<String, String> text : texts.entrySet()) {
             out.writeStringField(text.getKey(), text.getValue());

@@ -183,13 +183,18 @@ public final class Json {
 
     /** One value as text. */
     public static String text(Writer value) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        return new String(bytes(value), StandardCharsets.UTF_8);
+    }
+
+    /** One value in UTF-8. */
+    public static byte[] bytes(Writer value) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream(128);
         try {
             write(out, value);
         } catch (IOException e) {
             throw new UncheckedIOException(e); // in memory nothing can fail but the value itself
         }
-        return out.toString(StandardCharsets.UTF_8);
+        return out.toByteArray();
     }
 
     /** What {@link Reader} has read. */

@@ -16,13 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** When a keyword of the reader follows from the keywords that stand together in one schema of the writer. */
-final class KeywordRules {
-    private final JsonComparison comparison;
-
-    KeywordRules(JsonComparison comparison) {
-        this.comparison = comparison;
-    }
-
+record KeywordRules(JsonComparison comparison) {
     List<Supplier<String>> check(String keyword, Subschema reader, Subschema writer, Kind kind, DataPath at) {
         JsonNode wanted = reader.get(keyword);
         return switch (keyword) {

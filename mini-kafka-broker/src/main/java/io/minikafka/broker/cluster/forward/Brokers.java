@@ -22,7 +22,6 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.io.ByteArrayInputStream;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -153,8 +152,7 @@ public record Brokers(
         }
         boolean isRead = method == ApiMethod.FETCH || method == ApiMethod.RECEIVE;
         JsonRequest request = new JsonRequest(method, isRead ? withinQuota(params, client.maxReadBytes()) : params);
-        if (client.requestBytes() > ALWAYS_FITS_BYTES
-                && Json.text(request).getBytes(StandardCharsets.UTF_8).length > ALWAYS_FITS_BYTES) {
+        if (client.requestBytes() > ALWAYS_FITS_BYTES && Json.bytes(request).length > ALWAYS_FITS_BYTES) {
             // It would end the connection, which other clients use, too.
             return CompletableFuture.failedFuture(new BrokerException(
                     ErrorCode.MESSAGE_TOO_LARGE,
@@ -188,7 +186,7 @@ public record Brokers(
     }
 
     public static JsonObject read(Json.Writer value) {
-        byte[] text = Json.text(value).getBytes(StandardCharsets.UTF_8);
+        byte[] text = Json.bytes(value);
         return Json.readTrustedObject("result", new ByteArrayInputStream(text));
     }
 

@@ -10,7 +10,6 @@ import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
@@ -219,7 +218,7 @@ public final class BucketFile implements OwnerFile {
                 throw new BrokerException(ErrorCode.NETWORK_EXCEPTION, "this broker stops");
             }
             JsonObject next = change.apply(content());
-            byte[] json = Json.text(next).getBytes(StandardCharsets.UTF_8);
+            byte[] json = Json.bytes(next);
             try {
                 files.freeRoom(() -> files.replace(file, json)); // a restore point lets tiered topics free a full disk
             } catch (IOException e) {

@@ -15,7 +15,6 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
 import java.io.ByteArrayInputStream;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -131,8 +130,7 @@ final class ClusterBrokers implements Brokers {
     }
 
     static JsonObject asObject(Json.Writer value) {
-        return Json.readTrustedObject(
-                "step", new ByteArrayInputStream(Json.text(value).getBytes(StandardCharsets.UTF_8)));
+        return Json.readTrustedObject("step", new ByteArrayInputStream(Json.bytes(value)));
     }
 
     private int self() {

@@ -28,29 +28,12 @@ import java.util.concurrent.RejectedExecutionException;
  * leaders tell it which of them are none. The counts of a leader that does not answer soon, or is too old, stay as they are.
  *
  * <p>Threads: any; only {@code reader} reads files.
+ *
+ * @param peers empty on a single broker
  */
-public final class JobCounts {
+public record JobCounts(
+        PartitionLeaders leaders, Optional<Peers> peers, GroupSettings settings, BacklogScans scans, Executor reader) {
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
-
-    private final PartitionLeaders leaders;
-    private final Optional<Peers> peers;
-    private final GroupSettings settings;
-    private final BacklogScans scans;
-    private final Executor reader;
-
-    /** @param peers empty on a single broker */
-    JobCounts(
-            PartitionLeaders leaders,
-            Optional<Peers> peers,
-            GroupSettings settings,
-            BacklogScans scans,
-            Executor reader) {
-        this.leaders = leaders;
-        this.peers = peers;
-        this.settings = settings;
-        this.scans = scans;
-        this.reader = reader;
-    }
 
     /** {@code countJobs}, for partitions that this broker leads. */
     public CompletableFuture<CountJobs.Result> count(CountJobs.Request request) {

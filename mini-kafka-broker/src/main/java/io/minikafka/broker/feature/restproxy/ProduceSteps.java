@@ -8,7 +8,6 @@ import io.minikafka.common.record.KeyHash;
 import io.minikafka.common.record.RecordBatchBuilder;
 import io.minikafka.common.rpc.Json;
 import io.netty.buffer.ByteBuf;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -78,7 +77,7 @@ record ProduceSteps(String topicName, OptionalInt partitionInPath, EmbeddedForma
         for (Batch batch : batches.subList(earlier.size(), batchCount)) {
             Produce.Partition element =
                     new Produce.Partition(topic.name, batch.partition, topic.topicId, 0, Optional.of(batch.records));
-            int bytes = Json.text(element).getBytes(StandardCharsets.UTF_8).length + 1;
+            int bytes = Json.bytes(element).length + 1;
             if (!elements.isEmpty() && callBytes + bytes > CALL_BYTES) {
                 break;
             }

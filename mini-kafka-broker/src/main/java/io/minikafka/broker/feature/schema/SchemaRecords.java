@@ -8,9 +8,6 @@ import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.schema.Schema;
 import io.minikafka.common.schema.SubjectSettings;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Optional;
 
 /** The records of {@code __schemas}, which {@code docs/internals/file-formats.md} describes. */
@@ -138,20 +135,10 @@ final class SchemaRecords {
     }
 
     private static StateRecord record(JsonObject key, ApiMessage value) {
-        return new StateRecord(bytes(key), Optional.of(bytes(value)));
+        return new StateRecord(Json.bytes(key), Optional.of(Json.bytes(value)));
     }
 
     private static StateRecord tombstone(JsonObject key) {
-        return new StateRecord(bytes(key), Optional.empty());
-    }
-
-    private static byte[] bytes(Json.Writer object) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try {
-            Json.write(bytes, object);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return bytes.toByteArray();
+        return new StateRecord(Json.bytes(key), Optional.empty());
     }
 }

@@ -97,7 +97,7 @@ final class TopologyRecord {
                         .with("name", name)
                         .with("topicId", entry.topicId())
                         .with("partitions", (long) entry.partitions())));
-        return GroupRecords.bytes(json(topology).with("layout", topics));
+        return Json.bytes(json(topology).with("layout", topics));
     }
 
     static StateRecord tombstone(String groupId) {
@@ -109,7 +109,7 @@ final class TopologyRecord {
     }
 
     static int sizeOf(Topology topology) {
-        return GroupRecords.bytes(json(topology)).length;
+        return Json.bytes(json(topology)).length;
     }
 
     private static JsonObject json(Topology topology) {

@@ -11,10 +11,9 @@ import io.minikafka.broker.group.model.Member;
 import io.minikafka.broker.group.model.OffsetOrigin;
 import io.minikafka.broker.group.model.Ownership;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.Lists;
 import io.minikafka.common.rpc.Json;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -45,7 +44,7 @@ public final class GroupRecords {
     private GroupRecords() {}
 
     public static StateRecord offset(String groupId, TopicPartition partition, CommittedOffset committed) {
-        return new StateRecord(offsetKey(groupId, partition), Optional.of(bytes(out -> {
+        return new StateRecord(offsetKey(groupId, partition), Optional.of(Json.bytes(out -> {
             out.writeStartObject();
             writeOffset(out, committed);
             out.writeEndObject();
@@ -74,7 +73,7 @@ public final class GroupRecords {
     /** An offset that the producer's transaction commits when it ends. */
     public static StateRecord pendingOffset(
             String groupId, long producerId, short producerEpoch, TopicPartition partition, CommittedOffset committed) {
-        return new StateRecord(pendingKey(groupId, producerId, partition), Optional.of(bytes(out -> {
+        return new StateRecord(pendingKey(groupId, producerId, partition), Optional.of(Json.bytes(out -> {
             out.writeStartObject();
             out.writeNumberField("producerEpoch", producerEpoch);
             writeOffset(out, committed);
@@ -108,7 +107,7 @@ public final class GroupRecords {
     }
 
     static StateRecord metadata(String groupId, GroupMetadata metadata) {
-        return new StateRecord(groupKey(groupId), Optional.of(bytes(out -> {
+        return new StateRecord(groupKey(groupId), Optional.of(Json.bytes(out -> {
             out.writeStartObject();
             out.writeNumberField("epoch", metadata.epoch());
             if (metadata.emptySinceMs() != GroupMetadata.NOT_EMPTY) {
@@ -128,7 +127,7 @@ public final class GroupRecords {
     /** A classic group after a complete rebalance. */
     public static StateRecord classic(String groupId, ClassicMembers members) {
         ClassicMembers.Generation generation = members.generation();
-        return new StateRecord(key(CLASSIC, groupId, out -> {}), Optional.of(bytes(out -> {
+        return new StateRecord(key(CLASSIC, groupId, out -> {}), Optional.of(Json.bytes(out -> {
             out.writeStartObject();
             out.writeNumberField("generation", generation.id());
             out.writeStringField("protocolType", generation.protocolType());
@@ -194,16 +193,12 @@ public final class GroupRecords {
     }
 
     public static StateRecord member(String type, String groupId, Member member) {
-        return new StateRecord(memberKey(type, groupId, member.id()), Optional.of(bytes(out -> {
+        return new StateRecord(memberKey(type, groupId, member.id()), Optional.of(Json.bytes(out -> {
             out.writeStartObject();
             writeIdentity(out, member.identity());
             out.writeNumberField("epoch", member.epoch());
             out.writeNumberField("previousEpoch", member.previousEpoch());
-            out.writeArrayFieldStart("subscribedTopics");
-            for (String topic : member.subscription().names()) {
-                out.writeString(topic);
-            }
-            out.writeEndArray();
+            Lists.writeStrings(out, "subscribedTopics", member.subscription().names());
             if (!member.subscription().regex().text().isEmpty()) {
                 out.writeStringField(
                         "subscribedRegex", member.subscription().regex().text());
@@ -238,11 +233,7 @@ public final class GroupRecords {
                 writeTopicId(out, alike.getKey().topicId());
                 out.writeNumberField("sinceEpoch", alike.getKey().sinceEpoch());
                 writeAssigned(out, alike.getKey(), member.epoch());
-                out.writeArrayFieldStart("partitions");
-                for (int partition : alike.getValue()) {
-                    out.writeNumber(partition);
-                }
-                out.writeEndArray();
+                Lists.writeInts(out, "partitions", alike.getValue());
                 out.writeEndObject();
             }
         }
@@ -291,22 +282,12 @@ public final class GroupRecords {
 
     /** The same name always gives the same bytes, as compaction needs it. */
     public static byte[] key(String type, String groupId, Json.Writer fields) {
-        return bytes(out -> {
+        return Json.bytes(out -> {
             out.writeStartObject();
             out.writeStringField("type", type);
             out.writeStringField("group", groupId);
             fields.writeTo(out);
             out.writeEndObject();
         });
-    }
-
-    public static byte[] bytes(Json.Writer value) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream(128);
-        try {
-            Json.write(bytes, value);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return bytes.toByteArray();
     }
 }

@@ -34,19 +34,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** The group protocol of KIP-848, in which the broker assigns the partitions. */
-public final class ConsumerGroupApi {
+public record ConsumerGroupApi(GroupCoordinator groups, TopicRegistry topics, boolean isEnabled) {
     /** From this version of a heartbeat on, a member chooses its id before it joins (KIP-1082). */
     private static final int OWN_MEMBER_IDS = 1;
-
-    private final GroupCoordinator groups;
-    private final TopicRegistry topics;
-    private final boolean isEnabled;
-
-    ConsumerGroupApi(GroupCoordinator groups, TopicRegistry topics, boolean isEnabled) {
-        this.groups = groups;
-        this.topics = topics;
-        this.isEnabled = isEnabled;
-    }
 
     void addTo(KafkaHandlers handlers) {
         handlers.with(

@@ -36,15 +36,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** ListGroups, DescribeGroups and DeleteGroups. */
-public final class GroupAdminApi {
+public record GroupAdminApi(GroupCoordinator groups) {
     /** From this version on a description of a group that does not exist is an error. */
     private static final int UNKNOWN_GROUP_IS_AN_ERROR = 6;
-
-    private final GroupCoordinator groups;
-
-    GroupAdminApi(GroupCoordinator groups) {
-        this.groups = groups;
-    }
 
     void addTo(KafkaHandlers handlers) {
         handlers.with(

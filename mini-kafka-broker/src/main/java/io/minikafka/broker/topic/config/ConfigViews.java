@@ -26,27 +26,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Describes the configs of topics and groups and the settings of the broker, each with its source. Threads: any. */
-public final class ConfigViews {
+public record ConfigViews(
+        MetadataStore metadata, BrokerSettings broker, TopicDefaults defaults, InternalConfigs internal, Path dataDir) {
     private static final String DEFAULT_REPLICAS = "default.replication.factor";
-
-    private final MetadataStore metadata;
-    private final BrokerSettings broker;
-    private final TopicDefaults defaults;
-    private final InternalConfigs internal;
-    private final Path dataDir;
-
-    public ConfigViews(
-            MetadataStore metadata,
-            BrokerSettings broker,
-            TopicDefaults defaults,
-            InternalConfigs internal,
-            Path dataDir) {
-        this.metadata = metadata;
-        this.broker = broker;
-        this.defaults = defaults;
-        this.internal = internal;
-        this.dataDir = dataDir;
-    }
 
     /**
      * All settings of this broker.

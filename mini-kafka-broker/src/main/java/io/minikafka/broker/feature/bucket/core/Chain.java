@@ -29,14 +29,12 @@ public record Chain(Catalog catalog, List<Long> numbers, List<String> losses) {
         try {
             return of(Catalog.load(bucket, last, downloads));
         } catch (BrokerException e) {
-            if (!Failures.isDamage(e)) {
-                throw e;
-            }
+            String damage = Failures.damageOf(e);
             return new Salvage(bucket, last)
                     .run(downloads)
                     .orElseThrow(
                             () -> Failures.damaged(
-                                    e.getMessage()
+                                    damage
                                             + ", and the other restore points cannot make up for it. Put it back, or choose another time with --at"));
         }
     }

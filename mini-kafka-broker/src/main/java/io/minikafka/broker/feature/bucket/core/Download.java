@@ -52,11 +52,6 @@ public final class Download {
 
     private record Fetched(Needed needed, ByteBuffer content, Optional<String> damage) {}
 
-    /** The restore point of {@code catalog} must not be that of a take-over. */
-    public Download(Bucket bucket, Catalog catalog, Executor requests, Target target) {
-        this(bucket, Chain.of(catalog), requests, target);
-    }
-
     public Download(Bucket bucket, Chain chain, Executor requests, Target target) {
         this.bucket = bucket;
         this.chain = chain;
@@ -85,10 +80,7 @@ public final class Download {
         try {
             return new Fetched(needed, ByteBuffer.wrap(bucket.download(needed.object())), Optional.empty());
         } catch (BrokerException e) {
-            if (!Failures.isDamage(e)) {
-                throw e;
-            }
-            return new Fetched(needed, ByteBuffer.allocate(0), Optional.of(e.getMessage()));
+            return new Fetched(needed, ByteBuffer.allocate(0), Optional.of(Failures.damageOf(e)));
         }
     }
 

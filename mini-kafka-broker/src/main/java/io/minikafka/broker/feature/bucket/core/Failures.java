@@ -3,8 +3,10 @@ package io.minikafka.broker.feature.bucket.core;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.error.ErrorDetail;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
 
 /** The kinds of failure of backup and restore. Each has its own error code, so that the kind survives the way to another broker. */
 public final class Failures {
@@ -58,6 +60,18 @@ public final class Failures {
             throw failure;
         }
         return failure.getMessage();
+    }
+
+    /** Returns empty if {@code read} finds damage. */
+    static <T> Optional<T> unlessDamaged(Supplier<Optional<T>> read) {
+        try {
+            return read.get();
+        } catch (BrokerException e) {
+            if (isDamage(e)) {
+                return Optional.empty();
+            }
+            throw e;
+        }
     }
 
     public static boolean isRepeatable(BrokerException failure) {

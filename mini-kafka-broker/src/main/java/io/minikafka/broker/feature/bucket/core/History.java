@@ -1,11 +1,9 @@
 package io.minikafka.broker.feature.bucket.core;
 
-import io.minikafka.common.error.BrokerException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /**
  * The full restore points and take-overs of the history, and the remote segments that they name. It remembers them from one sweep to the
@@ -89,7 +87,7 @@ final class History {
         if (point.isTakeOver()) {
             return Optional.of(new Link(point, keys.build()));
         }
-        return unlessDamaged(() -> bucket.findOutline(
+        return Failures.unlessDamaged(() -> bucket.findOutline(
                         point.full(),
                         (id, segment) -> keys.add(segment.object(id).key())))
                 .map(RestorePoint::head)
@@ -102,17 +100,6 @@ final class History {
     }
 
     private Optional<PointHead> headOf(long number) {
-        return number < 1 ? Optional.empty() : unlessDamaged(() -> bucket.findHead(number));
-    }
-
-    private static <T> Optional<T> unlessDamaged(Supplier<Optional<T>> read) {
-        try {
-            return read.get();
-        } catch (BrokerException e) {
-            if (Failures.isDamage(e)) {
-                return Optional.empty();
-            }
-            throw e;
-        }
+        return number < 1 ? Optional.empty() : Failures.unlessDamaged(() -> bucket.findHead(number));
     }
 }

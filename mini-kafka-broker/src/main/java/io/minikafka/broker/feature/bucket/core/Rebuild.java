@@ -1,6 +1,5 @@
 package io.minikafka.broker.feature.bucket.core;
 
-import io.minikafka.common.error.BrokerException;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
@@ -99,16 +98,9 @@ final class Rebuild {
     }
 
     private Optional<RestorePoint> intact(long number, Remains remains) {
-        try {
-            return bucket.findPoint(number)
-                    .filter(point -> !remains.tags.containsKey(number)
-                            || remains.tags.get(number) == point.head().id().tag());
-        } catch (BrokerException e) {
-            if (Failures.isDamage(e)) {
-                return Optional.empty();
-            }
-            throw e;
-        }
+        return Failures.unlessDamaged(() -> bucket.findPoint(number)
+                .filter(point -> !remains.tags.containsKey(number)
+                        || remains.tags.get(number) == point.head().id().tag()));
     }
 
     private Optional<SavedPartition> partition(PartitionId id, Remains remains, PointHead newest) {

@@ -72,10 +72,7 @@ final class Salvage {
                 lowest = head.full() - MAX_GAP;
                 number = head.isTakeOver() ? head.restores() : number - 1;
             } catch (BrokerException e) {
-                if (!Failures.isDamage(e)) {
-                    throw e;
-                }
-                lost.put(number--, e.getMessage());
+                lost.put(number--, Failures.damageOf(e));
             }
         }
         lost.headMap(lowest + MAX_GAP).clear();

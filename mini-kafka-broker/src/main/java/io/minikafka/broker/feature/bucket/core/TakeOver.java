@@ -1,6 +1,5 @@
 package io.minikafka.broker.feature.bucket.core;
 
-import io.minikafka.common.error.BrokerException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -82,13 +81,6 @@ public final class TakeOver {
     }
 
     private static Optional<PointHead> intact(Bucket bucket, long number) {
-        try {
-            return bucket.findHead(number);
-        } catch (BrokerException e) {
-            if (Failures.isDamage(e)) {
-                return Optional.empty();
-            }
-            throw e;
-        }
+        return Failures.unlessDamaged(() -> bucket.findHead(number));
     }
 }

@@ -33,10 +33,7 @@ final class Timeline {
         try {
             return bucket.findHead(number);
         } catch (BrokerException e) {
-            if (!Failures.isDamage(e)) {
-                throw e;
-            }
-            damage.put(number, e.getMessage());
+            damage.put(number, Failures.damageOf(e));
             return Optional.empty();
         }
     }

@@ -148,10 +148,8 @@ final class RestoreRun {
         try {
             return SavedCoordinators.read(saved, bucket, parts.downloads);
         } catch (BrokerException e) {
-            if (!Failures.isDamage(e)) {
-                throw e;
-            }
-            accept("the offsets of groups and the outcomes of open transactions are lost, because " + e.getMessage());
+            accept("the offsets of groups and the outcomes of open transactions are lost, because "
+                    + Failures.damageOf(e));
             return SavedCoordinators.NONE;
         }
     }

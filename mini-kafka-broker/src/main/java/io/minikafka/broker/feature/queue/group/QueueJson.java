@@ -10,10 +10,10 @@ import io.minikafka.broker.feature.queue.core.Run;
 import io.minikafka.common.QueueCount;
 import io.minikafka.common.QueueLimit;
 import io.minikafka.common.TopicPartition;
-import io.minikafka.common.api.ApiMessage;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.QueueState;
 import io.minikafka.common.api.TopicIdPartition;
+import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
 import java.io.IOException;
 import java.util.EnumMap;
@@ -22,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 
 /** The state of queues as JSON: heads and pages as they are stored, and the fields of {@code loadQueue} and {@code writeQueue}. */
 public final class QueueJson {
@@ -52,7 +51,7 @@ public final class QueueJson {
     public static QueueState.Request request(String groupId, List<QueueStore.Write> writes) {
         return new QueueState.Request(ApiMethod.WRITE_QUEUE, new QueueState.Fields(out -> {
             out.writeStringField("groupId", groupId);
-            writeList(out, "partitions", writes, write -> to -> writeWrite(to, write));
+            Json.writeObjects(out, "partitions", writes, (to, write) -> writeWrite(to, write));
         }));
     }
 
@@ -76,7 +75,8 @@ public final class QueueJson {
 
     private static QueueState.Fields fields(QueueStore.Written written) {
         return new QueueState.Fields(out -> {
-            writeList(out, "partitions", written.stored(), stored -> to -> to.writeBooleanField("stored", stored));
+            Json.writeObjects(
+                    out, "partitions", written.stored(), (to, stored) -> to.writeBooleanField("stored", stored));
             out.writeBooleanField("full", written.full());
         });
     }
@@ -117,7 +117,7 @@ public final class QueueJson {
         for (Map.Entry<QueueCount, Long> count : report.counts().entrySet()) {
             out.writeNumberField(count.getKey().wireName(), count.getValue());
         }
-        writeList(out, "limits", report.limits(), limit -> to -> {
+        Json.writeObjects(out, "limits", report.limits(), (to, limit) -> {
             to.writeStringField("setting", limit.setting());
             if (limit.offset().isPresent()) {
                 to.writeNumberField("offset", limit.offset().getAsLong());
@@ -169,7 +169,7 @@ public final class QueueJson {
     }
 
     private static void writePages(JsonGenerator out, List<Page> pages) throws IOException {
-        writeList(out, "pages", pages, page -> to -> {
+        Json.writeObjects(out, "pages", pages, (to, page) -> {
             to.writeNumberField("slot", page.slot());
             writeRuns(to, page);
         });
@@ -186,7 +186,7 @@ public final class QueueJson {
             out.writeArray(row, 0, row.length);
         }
         out.writeEndArray();
-        writeList(out, "dead", page.dead(), run -> to -> {
+        Json.writeObjects(out, "dead", page.dead(), (to, run) -> {
             to.writeNumberField("first", run.first());
             to.writeNumberField("last", run.last());
             to.writeNumberField("deliveryCount", run.deliveryCount());
@@ -207,14 +207,5 @@ public final class QueueJson {
                                 run.int64("last"),
                                 run.int32("deliveryCount"),
                                 run.string("reason"))));
-    }
-
-    private static <T> void writeList(JsonGenerator out, String name, List<T> elements, Function<T, ApiMessage> fields)
-            throws IOException {
-        out.writeArrayFieldStart(name);
-        for (T element : elements) {
-            fields.apply(element).writeTo(out);
-        }
-        out.writeEndArray();
     }
 }

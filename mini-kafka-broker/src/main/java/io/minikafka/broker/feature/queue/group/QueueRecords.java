@@ -9,6 +9,7 @@ import io.minikafka.broker.group.GroupKind;
 import io.minikafka.broker.group.members.GroupParts;
 import io.minikafka.broker.group.store.GroupRecords;
 import io.minikafka.common.api.ApiMessage;
+import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
 import java.io.IOException;
 import java.util.HashMap;
@@ -23,7 +24,7 @@ final class QueueRecords {
     /** Comes before all other records of the group. */
     static StateRecord group(String groupId, long createdMs) {
         ApiMessage value = out -> out.writeNumberField("createdMs", createdMs);
-        return new StateRecord(groupKey(groupId), Optional.of(GroupRecords.bytes(value)));
+        return new StateRecord(groupKey(groupId), Optional.of(Json.bytes(value)));
     }
 
     static StateRecord noGroup(String groupId) {
@@ -35,13 +36,13 @@ final class QueueRecords {
             ApiMessage value = out -> QueueJson.writeRuns(out, page);
             records.add(new StateRecord(
                     pageKey(groupId, queue.key, page),
-                    page.isFree() ? Optional.empty() : Optional.of(GroupRecords.bytes(value))));
+                    page.isFree() ? Optional.empty() : Optional.of(Json.bytes(value))));
         }
         ApiMessage head = out -> {
             out.writeStringField("topic", queue.topic);
             QueueJson.writeHead(out, change.head());
         };
-        records.add(new StateRecord(headKey(groupId, queue.key), Optional.of(GroupRecords.bytes(head))));
+        records.add(new StateRecord(headKey(groupId, queue.key), Optional.of(Json.bytes(head))));
     }
 
     static void addRemoval(String groupId, GroupQueue queue, List<StateRecord> records) {

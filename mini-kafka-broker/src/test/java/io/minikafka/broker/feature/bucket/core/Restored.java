@@ -62,7 +62,7 @@ final class Restored implements Download.Target {
                 restored.byId.put(topic.source.id, topic);
             }
         }
-        new Download(bucket, catalog, SimWorld.DIRECT, restored).run(restored.byId.keySet());
+        new Download(bucket, Chain.of(catalog), SimWorld.DIRECT, restored).run(restored.byId.keySet());
         restored.topics.values().forEach(restored::checkRecords);
         if (head.isComplete()) {
             restored.checkTransactions();
@@ -79,7 +79,7 @@ final class Restored implements Download.Target {
             Topic local = new Topic(whole.source);
             PartitionId id = whole.source.id;
             byId.put(id, local);
-            new Download(bucket, catalog.withoutOldRecordsOf(Set.of(id.topicId())), SimWorld.DIRECT, this)
+            new Download(bucket, Chain.of(catalog.withoutOldRecordsOf(Set.of(id.topicId()))), SimWorld.DIRECT, this)
                     .run(Set.of(id));
             check(
                     local.end == whole.end && local.batches.equals(endingAfter(local.start, whole.batches)),

@@ -25,7 +25,6 @@ import io.minikafka.broker.group.OffsetReset;
 import io.minikafka.broker.group.model.GroupConfig;
 import io.minikafka.broker.group.model.GroupType;
 import io.minikafka.broker.group.offsets.OffsetMove;
-import io.minikafka.broker.group.store.GroupRecords;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.security.Authorizer;
 import io.minikafka.common.QueueCount;
@@ -93,7 +92,7 @@ final class QueueStoreTest {
         }
 
         private JsonObject asJson(ApiMessage message) {
-            return Json.readObject("message", new ByteArrayInputStream(GroupRecords.bytes(message)));
+            return Json.readObject("message", new ByteArrayInputStream(Json.bytes(message)));
         }
     };
 
