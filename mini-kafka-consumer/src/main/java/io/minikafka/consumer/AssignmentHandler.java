@@ -144,7 +144,8 @@ final class AssignmentHandler {
         Set<TopicPartition> added = minus(latest.assignment, partitions.assigned());
         partitions.add(added);
         partitions.restrictTo(subscription::includes);
-        owner().ifPresent(one -> added.forEach(each -> one.own(new OwnedState(partitions, partitions.get(each)))));
+        owner().ifPresent(one ->
+                added.forEach(each -> one.own(new OwnedState(partitions, partitions.get(each), network))));
         calls.run(group.metrics.assignedMs, () -> subscription.listener().onPartitionsAssigned(added));
         group.metrics.rebalanced(startNanos);
     }

@@ -4,6 +4,7 @@ import io.minikafka.common.OffsetAndMetadata;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.consumer.ownership.Amount;
 import io.minikafka.consumer.ownership.OwnedPartition;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
@@ -12,10 +13,12 @@ import java.util.function.LongSupplier;
 final class OwnedState implements OwnedPartition {
     private final Partitions partitions;
     private final PartitionState state;
+    private final Network network;
 
-    OwnedState(Partitions partitions, PartitionState state) {
+    OwnedState(Partitions partitions, PartitionState state, Network network) {
         this.partitions = partitions;
         this.state = state;
+        this.network = network;
     }
 
     @Override
@@ -48,6 +51,14 @@ final class OwnedState implements OwnedPartition {
         if (!wasReadable && state.isReadable()) {
             partitions.resume(state);
         }
+    }
+
+    @Override
+    public void startOver() {
+        state.startWithNewTopic();
+        partitions.positionsDue = true;
+        partitions.fetchesDue = true;
+        network.run(() -> network.fetcher.forget(List.of(state.partition())));
     }
 
     @Override

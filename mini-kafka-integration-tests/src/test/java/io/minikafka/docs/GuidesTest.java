@@ -1,11 +1,16 @@
 package io.minikafka.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.minikafka.admin.ConfigChanges;
+import io.minikafka.admin.MiniKafkaAdmin;
+import io.minikafka.admin.NewTopic;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.consumer.ConsumerRecord;
 import io.minikafka.consumer.MiniKafkaConsumer;
+import io.minikafka.doubles.RawClient;
 import io.minikafka.doubles.StablePort;
 import io.minikafka.examples.ProducerExample;
 import io.minikafka.examples.TransactionExample;
@@ -17,6 +22,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -40,7 +47,7 @@ final class GuidesTest {
     Path folder;
 
     @ParameterizedTest
-    @ValueSource(strings = {"ProducerExample", "ConsumerExample", "AdminExample", "TransactionExample"})
+    @ValueSource(strings = {"ProducerExample", "ConsumerExample", "AdminExample"})
     void theJavaProgramsAreThoseOfTheExamples(String name) throws IOException {
         String program = Papers.read(EXAMPLES + name + ".java")
                 .replaceFirst("package .*\n\n", "")
@@ -51,12 +58,33 @@ final class GuidesTest {
     }
 
     @Test
-    void theTransactionOfTheClientsPageWritesEachBillOnce() throws Exception {
-        try (ServedBroker broker = ServedBroker.start(folder.resolve("transactions"))) {
+    void theTransactionOfTheClientsPageWritesEachBillOnceAfterItHasFailed() throws Exception {
+        assertThat(Papers.blocks(JAVA_CLIENTS, "java"))
+                .filteredOn(block -> block.startsWith("producer.beginTransaction()"))
+                .singleElement()
+                .satisfies(block -> assertThat(Papers.read(EXAMPLES + "TransactionExample.java"))
+                        .containsIgnoringWhitespaces(block));
+        try (ServedBroker broker = ServedBroker.start(folder.resolve("transactions"));
+                RawClient client = new RawClient(broker.address());
+                MiniKafkaAdmin admin = new MiniKafkaAdmin(Map.of("bootstrap.servers", broker.bootstrapServers()))) {
             String address = broker.bootstrapServers();
             ProducerExample.main(new String[] {address});
+            admin.createTopic(new NewTopic("bills", 1)).join();
+            admin.alterConfigs("bills", ConfigChanges.NONE.set("max.message.bytes", "70"))
+                    .join();
 
-            TransactionExample.main(new String[] {address});
+            CompletableFuture<Void> program =
+                    CompletableFuture.runAsync(() -> TransactionExample.main(new String[] {address}));
+            await("an abort has raised the epoch")
+                    .forever()
+                    .until(() -> program.isDone()
+                            || client.call("describeTransactions", "{transactionalIds:['biller-1']}")
+                                    .result()
+                                    .toString()
+                                    .matches(".*\"producerEpoch\":[1-9].*"));
+            admin.alterConfigs("bills", ConfigChanges.NONE.set("max.message.bytes", "1000"))
+                    .join();
+            program.get();
 
             try (MiniKafkaConsumer<String, String> reader =
                     new Clients(address).consumer("isolation.level", "read_committed")) {

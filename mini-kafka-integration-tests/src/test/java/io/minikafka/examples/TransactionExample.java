@@ -1,5 +1,7 @@
 package io.minikafka.examples;
 
+import io.minikafka.common.TopicPartition;
+import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.serialization.StringDeserializer;
 import io.minikafka.common.serialization.StringSerializer;
 import io.minikafka.consumer.Consumer;
@@ -28,18 +30,26 @@ public final class TransactionExample {
                         new StringSerializer())) {
             consumer.subscribe(List.of("orders"));
             producer.initTransactions(); // fences an older producer with the same transactional.id
-            for (int billed = 0; billed < 3; ) {
+            while (consumer.assignment().stream().mapToLong(consumer::position).sum() < 3) {
                 ConsumerRecords<String, String> orders = consumer.poll(Duration.ofSeconds(1));
                 if (orders.isEmpty()) {
                     continue;
                 }
                 producer.beginTransaction();
-                for (ConsumerRecord<String, String> order : orders) {
-                    producer.send(new ProducerRecord<>("bills", order.key(), "3.50 for " + order.value()));
-                    billed++;
+                try {
+                    for (ConsumerRecord<String, String> order : orders) {
+                        producer.send(new ProducerRecord<>("bills", order.key(), "3.50 for " + order.value()));
+                    }
+                    producer.sendOffsetsToTransaction(orders.nextOffsets(), consumer.groupMetadata());
+                    producer.commitTransaction();
+                } catch (BrokerException e) {
+                    System.err.println(e);
+                    producer.abortTransaction(); // throws if this producer cannot go on
+                    for (TopicPartition partition : orders.partitions()) {
+                        consumer.seek(
+                                partition, orders.records(partition).get(0).offset());
+                    }
                 }
-                producer.sendOffsetsToTransaction(orders.nextOffsets(), consumer.groupMetadata());
-                producer.commitTransaction();
             }
         }
     }

@@ -34,13 +34,13 @@ final class Assignment implements ConsumerRebalanceListener, PartitionOwner {
 
     private final Consumer<?, ?> consumer;
     private final Buffer<?, ?> buffer;
-    private final Commits commits;
+    private final Committer commits;
     private final ListenerConfig config;
     private final Map<TopicPartition, Cursor> cursors = new HashMap<>();
     private @Nullable Drain revocation;
     private long lagKnownNanos = System.nanoTime();
 
-    Assignment(Consumer<?, ?> consumer, Buffer<?, ?> buffer, Commits commits, ListenerConfig config) {
+    Assignment(Consumer<?, ?> consumer, Buffer<?, ?> buffer, Committer commits, ListenerConfig config) {
         this.consumer = consumer;
         this.buffer = buffer;
         this.commits = commits;
@@ -58,6 +58,10 @@ final class Assignment implements ConsumerRebalanceListener, PartitionOwner {
     /** As {@link Cursor#skips}. An interceptor may have given the record a partition that is not assigned. */
     boolean skips(Task<?, ?> task, long hash) {
         Cursor cursor = cursors.get(task.partition());
+        if (cursor == null && config.isExactlyOnce) {
+            throw new IllegalStateException("an interceptor has moved a record to " + task.partition()
+                    + ", so no transaction can commit it; allowed: its own partition");
+        }
         return cursor != null && cursor.skips(task, hash);
     }
 
@@ -117,20 +121,22 @@ final class Assignment implements ConsumerRebalanceListener, PartitionOwner {
             consumer.endOffsets(stale, LAG_INTERVAL.dividedBy(4));
         } catch (BrokerException e) {
             LOG.debug("the lag of group {} is not current", config.groupId, e);
+        } finally {
+            lagKnownNanos = System.nanoTime(); // also after a wakeup, or frequent ones would leave no time for a poll
         }
-        lagKnownNanos = System.nanoTime();
     }
 
     /** Commits for the last time. */
     void close() {
         List<Cursor> all = List.copyOf(cursors());
         cursors.clear();
-        commits.commitLast(all, Source.BROKER_TIMEOUT);
+        commits.commitLast(all, all, Source.BROKER_TIMEOUT);
     }
 
     @Override
     public void own(OwnedPartition partition) {
         Cursor cursor = new Cursor(partition, config.groupId);
+        cursor.results = config.isExactlyOnce ? new Results() : null;
         cursors.put(cursor.partition, cursor);
         partition.countAsLag(() -> buffer.unfinished(cursor.partition));
     }
@@ -164,6 +170,7 @@ final class Assignment implements ConsumerRebalanceListener, PartitionOwner {
         try {
             commits.commitLast(
                     cursorsOf(partitions),
+                    cursors(),
                     eighth.compareTo(Source.BROKER_TIMEOUT) < 0 ? eighth : Source.BROKER_TIMEOUT);
         } finally {
             onPartitionsLost(partitions);

@@ -1,8 +1,5 @@
 package io.minikafka.consumer.listener;
 
-import io.minikafka.consumer.ConsumerRecord;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -12,17 +9,22 @@ import org.slf4j.LoggerFactory;
 final class Attempts<K extends @Nullable Object, V extends @Nullable Object> {
     private static final Logger LOG = LoggerFactory.getLogger(Listener.class);
 
+    /** Passes the records of tasks to the application. */
+    interface Call<K extends @Nullable Object, V extends @Nullable Object> {
+        void run(List<Task<K, V>> tasks) throws Exception;
+    }
+
     /** Decides about a task that gets no further attempt. */
     interface LastFailure<K extends @Nullable Object, V extends @Nullable Object> {
         Task.Outcome decide(Task<K, V> task, Exception failure) throws Exception;
     }
 
     private final Buffer<K, V> buffer;
-    private final BatchHandler<K, V> handler;
+    private final Call<K, V> handler;
     private final Retries retries;
     private final LastFailure<K, V> lastFailure;
 
-    Attempts(Buffer<K, V> buffer, BatchHandler<K, V> handler, Retries retries, LastFailure<K, V> lastFailure) {
+    Attempts(Buffer<K, V> buffer, Call<K, V> handler, Retries retries, LastFailure<K, V> lastFailure) {
         this.buffer = buffer;
         this.handler = handler;
         this.retries = retries;
@@ -35,10 +37,8 @@ final class Attempts<K extends @Nullable Object, V extends @Nullable Object> {
         if (first.unreadable != null) {
             return lastFailure.decide(first, first.unreadable);
         }
-        List<ConsumerRecord<K, V>> records = new ArrayList<>(tasks.size());
-        tasks.forEach(task -> records.add(task.record));
         try {
-            handler.handle(Collections.unmodifiableList(records));
+            handler.run(tasks);
             return Task.Outcome.HANDLED;
         } catch (Exception e) {
             return tasks.size() == 1 ? failed(first, e) : failed(tasks, e);

@@ -2,6 +2,7 @@ package io.minikafka.consumer.listener;
 
 import io.minikafka.common.TopicPartition;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
@@ -28,12 +30,14 @@ final class Buffer<K extends @Nullable Object, V extends @Nullable Object> {
     private final int batchRecords;
     private final int maxRecords;
     private final long maxBytes;
-    private final Monitor monitor = new Monitor(this::nanosToNext);
+    private final Monitor monitor = new Monitor(this::nanosToNext, this::startTakerIfAllAreBusy);
     private final Schedule<K, V> schedule;
     private final Map<TopicPartition, Lane<K, V>> lanes = new HashMap<>(); // none is empty
     private final Set<Turn<K, V>> turns = new HashSet<>();
     private final Map<Task.Outcome, Long> totals = new EnumMap<>(Task.Outcome.class);
     private final AtomicBoolean refillDue = new AtomicBoolean();
+    private final Queue<Runnable> unstartedTakers = new ArrayDeque<>();
+    private int takers;
     private long nextSequence;
     private volatile boolean paused;
     private boolean demandEnded;
@@ -48,10 +52,18 @@ final class Buffer<K extends @Nullable Object, V extends @Nullable Object> {
         this.schedule = new Schedule<>(concurrency, admission);
     }
 
+    /** Each of these starts a thread that calls {@link #take}. The next one runs when there is a task and no idle thread. */
+    void startOnDemand(List<Runnable> starters) {
+        monitor.change(() -> unstartedTakers.addAll(starters));
+    }
+
     void add(List<Task<K, V>> tasks) {
         monitor.change(() -> tasks.forEach(task -> {
             task.sequence = nextSequence++;
             lanes.computeIfAbsent(task.partition(), partition -> new Lane<>()).add(task);
+            if (task.results != null) {
+                task.results.add(task);
+            }
             if (sealed) {
                 task.cancelled = true;
             } else {
@@ -95,7 +107,7 @@ final class Buffer<K extends @Nullable Object, V extends @Nullable Object> {
         });
     }
 
-    /** Returns whether a refill has become due since the last call. */
+    /** Returns whether a refill has become due since the last call, or the first of a partition's results. */
     boolean takeRefill() {
         return refillDue.get() && refillDue.getAndSet(false);
     }
@@ -139,6 +151,12 @@ final class Buffer<K extends @Nullable Object, V extends @Nullable Object> {
             }
             long nowNanos = System.nanoTime();
             Turn<K, V> turn = new Turn<>(schedule.take(batchRecords, nowNanos));
+            Task<K, V> first = turn.tasks.get(0); // a task with results is taken alone
+            if (first.results != null && !first.results.admits(first)) {
+                schedule.hold(first, nowNanos);
+                first.results.held.add(first);
+                return null;
+            }
             for (Task<K, V> task : turn.tasks) {
                 task.firstTakenNanos = task.wasTaken ? task.firstTakenNanos : nowNanos;
                 task.wasTaken = true;
@@ -179,8 +197,29 @@ final class Buffer<K extends @Nullable Object, V extends @Nullable Object> {
                 if (outcome.finishes()) {
                     task.outcome = outcome;
                     remove(task);
+                    if (task.results != null && task.results.finished(task)) {
+                        refillDue.set(true);
+                    }
                 }
             }
+        });
+    }
+
+    /**
+     * As {@link Results#takeFinished}. The waiting results of all partitions get half as many bytes as the buffer, which leaves the
+     * other half for the transaction that runs.
+     */
+    @SuppressWarnings("unchecked") // the tasks are this buffer's
+    long takeResults(Results results, List<Task<?, ?>> taken, long position, int partitions) {
+        return monitor.locked(() -> {
+            int before = taken.size();
+            long offset = results.takeFinished(taken, position, maxBytes / 2 / partitions);
+            if (!results.held.isEmpty() && (taken.size() > before || results.hasRoom())) {
+                long nowNanos = System.nanoTime();
+                monitor.change(() -> results.held.forEach(task -> schedule.release((Task<K, V>) task, nowNanos)));
+                results.held.clear();
+            }
+            return offset;
         });
     }
 
@@ -298,6 +337,13 @@ final class Buffer<K extends @Nullable Object, V extends @Nullable Object> {
 
     private Stream<Task<K, V>> tasks() {
         return lanes.values().stream().flatMap(lane -> lane.tasks.stream());
+    }
+
+    private void startTakerIfAllAreBusy() {
+        if (!closed && takers <= turns.size() && !unstartedTakers.isEmpty()) {
+            takers++;
+            unstartedTakers.remove().run();
+        }
     }
 
     private int freeHandlers() {

@@ -17,17 +17,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Commits, for each assigned partition, the offset below which every record is finished, and the finished ranges above it.
- *
- * <p>A new partition is read only after its first position is committed. Otherwise, with {@code auto.offset.reset=latest}, a crash
- * would make the next owner start behind the records that this one had not finished.
- *
- * <p>Threads: the polling thread.
- */
-final class Commits {
+/** Commits, for each assigned partition, the offset below which every record is finished, and the finished ranges above it. */
+final class Commits implements Committer {
+    static final Duration RETRY_BACKOFF = Duration.ofMillis(500);
+
     private static final Logger LOG = LoggerFactory.getLogger(Listener.class);
-    private static final Duration RETRY_BACKOFF = Duration.ofMillis(500);
 
     private final Consumer<?, ?> consumer;
     private final Buffer<?, ?> buffer;
@@ -46,12 +40,14 @@ final class Commits {
     }
 
     /** False once the broker has refused them. */
-    boolean storesRanges() {
+    @Override
+    public boolean storesRanges() {
         return storesRanges;
     }
 
-    /** Does not wait for the broker. Repeats unchanged offsets too, which also makes up for a failed commit. */
-    void commitIfDue(Collection<Cursor> assigned) {
+    /** Repeats unchanged offsets too, which also makes up for a failed commit. */
+    @Override
+    public void commitIfDue(Collection<Cursor> assigned) {
         long nowNanos = System.nanoTime();
         if (inFlight || nowNanos - retryNanos < 0) {
             return;
@@ -64,7 +60,7 @@ final class Commits {
                 .filter(cursor -> allAreDue || cursor.phase == Cursor.Phase.STARTING)
                 .collect(Collectors.toList());
         if (!shutdown.hasBegun()) { // after a failed poll, the consumer may be past records that are not in the buffer
-            due.forEach(this::readPosition);
+            due.forEach(cursor -> cursor.readPosition(consumer));
         }
         List<Cursor> sent = due.stream().filter(Cursor::hasPosition).collect(Collectors.toList());
         if (!sent.isEmpty()) {
@@ -74,31 +70,20 @@ final class Commits {
         }
     }
 
-    /** Waits for the broker. */
-    void commitLast(Collection<Cursor> cursors, Duration timeout) {
-        Map<TopicPartition, OffsetAndMetadata> offsets = offsetsOf(cursors);
+    @Override
+    public void commitLast(Collection<Cursor> leaving, Collection<Cursor> assigned, Duration timeout) {
+        Map<TopicPartition, OffsetAndMetadata> offsets = offsetsOf(leaving);
         try {
             if (!offsets.isEmpty()) {
                 consumer.commitSync(offsets, timeout);
             }
         } catch (WakeupException e) { // which was meant for a poll
-            commitLast(cursors, timeout);
+            commitLast(leaving, assigned, timeout);
         } catch (BrokerException e) {
             if (givesUpRanges(offsets, e)) {
-                commitLast(cursors, timeout);
+                commitLast(leaving, assigned, timeout);
             } else {
                 failed(e);
-            }
-        }
-    }
-
-    /** A position also moves without records: after a reset, and past transaction markers and filtered records. */
-    private void readPosition(Cursor cursor) {
-        try {
-            cursor.moveTo(consumer.position(cursor.partition, Duration.ZERO));
-        } catch (BrokerException e) {
-            if (e.code() != ErrorCode.REQUEST_TIMED_OUT) { // which means that it is not known yet
-                throw e;
             }
         }
     }
@@ -119,9 +104,7 @@ final class Commits {
             List<Cursor> sent, Map<TopicPartition, OffsetAndMetadata> offsets, @Nullable Exception failure) {
         inFlight = false;
         if (failure == null) {
-            sent.stream()
-                    .filter(cursor -> cursor.phase == Cursor.Phase.STARTING)
-                    .forEach(cursor -> cursor.phase = Cursor.Phase.READING);
+            sent.forEach(Cursor::committed);
         } else if (givesUpRanges(offsets, failure)) {
             dueNanos = System.nanoTime();
         } else {

@@ -2,12 +2,17 @@ package io.minikafka.consumer.listener;
 
 import io.minikafka.common.OffsetAndMetadata;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import io.minikafka.consumer.Consumer;
 import io.minikafka.consumer.ownership.OwnedPartition;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,6 +42,12 @@ final class Cursor {
     /** Whether the last poll could return no records of it. */
     boolean isHeldBack;
 
+    /** Null unless the listener processes exactly once. It then inherits no ranges. */
+    @Nullable
+    Results results;
+    /** The offset in its last transaction. */
+    long sentOffset = UNKNOWN;
+
     private final String groupId;
     /** The ranges of an earlier owner, until the log has confirmed them or is read again. */
     private FinishedRanges inherited = FinishedRanges.NONE;
@@ -58,8 +69,36 @@ final class Cursor {
         return position != UNKNOWN;
     }
 
+    long position() {
+        return position;
+    }
+
+    /** A position also moves without records: after a reset, and past transaction markers and filtered records. */
+    void readPosition(Consumer<?, ?> consumer) {
+        try {
+            moveTo(consumer.position(partition, Duration.ZERO));
+        } catch (BrokerException e) {
+            if (e.code() != ErrorCode.REQUEST_TIMED_OUT) { // which means that it is not known yet
+                throw e;
+            }
+        }
+    }
+
+    /** The broker has accepted a commit of this cursor. */
+    void committed() {
+        phase = phase == Phase.STARTING ? Phase.READING : phase;
+    }
+
+    /** Discards the results, and goes back to the committed offset. The buffer must have dropped the partition's tasks. */
+    void startOver() {
+        results = new Results();
+        position = UNKNOWN;
+        sentOffset = UNKNOWN;
+        owned.startOver();
+    }
+
     void moveTo(long next) {
-        if (!hasPosition()) {
+        if (!hasPosition() && results == null) {
             inherited = owned.committed()
                     .filter(commit -> commit.offset() == next)
                     .flatMap(commit -> scope().map(scope -> FinishedRanges.read(commit, scope)))
@@ -78,6 +117,7 @@ final class Cursor {
             checkAt(offset);
             isRefuted |= inherits() && timestamp > inherited.fingerprint.newestTimestamp;
         }
+        task.results = results;
         task.sumBefore = sum;
         sum += hash;
         newestTimestamp = Math.max(newestTimestamp, timestamp);

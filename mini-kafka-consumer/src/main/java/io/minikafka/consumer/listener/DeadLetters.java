@@ -8,10 +8,12 @@ import io.minikafka.common.client.ClientConfig;
 import io.minikafka.common.client.ClientLoop;
 import io.minikafka.common.client.Cluster;
 import io.minikafka.common.client.ClusterClient;
+import io.minikafka.common.client.SerializedRecord;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.record.Compression;
 import io.minikafka.common.record.Header;
+import io.minikafka.common.record.Headers;
 import io.minikafka.common.record.RecordBatch;
 import io.minikafka.common.record.RecordBatchBuilder;
 import io.netty.buffer.Unpooled;
@@ -60,6 +62,16 @@ final class DeadLetters<K extends @Nullable Object, V extends @Nullable Object>
             String topic, ListenerConfig config, Buffer<K, V> buffer, String threadName) {
         ClientConfig connections = ClientConfig.of(config.common());
         return new DeadLetters<>(topic, config, connections, buffer, ClientLoop.dedicated(threadName));
+    }
+
+    /** For a listener that processes exactly once, in which a dead letter is the output of its task. */
+    static <K extends @Nullable Object, V extends @Nullable Object> Attempts.LastFailure<K, V> asOutputs(
+            String topic, String groupId) {
+        return (task, cause) -> {
+            task.outputs = List.of(letterOf(task, cause, topic, groupId));
+            LOG.warn("{} goes to {}, because of {}", task, topic, cause.toString());
+            return Task.Outcome.DEAD_LETTER;
+        };
     }
 
     /** Waits until all in-sync replicas have the copy, or until the task is cancelled. Throws if the topic refuses it. */
@@ -141,6 +153,15 @@ final class DeadLetters<K extends @Nullable Object, V extends @Nullable Object>
     }
 
     private ByteBuffer batchOf(Task<K, V> task, Exception cause) {
+        SerializedRecord letter = letterOf(task, cause, topic, config.groupId);
+        List<Header> headers = letter.headers.toList();
+        RecordBatchBuilder builder = new RecordBatchBuilder(
+                new byte[RecordBatchBuilder.sizeUpperBound(letter.key, letter.value, headers)], Compression.NONE);
+        builder.append(System.currentTimeMillis(), letter.key, letter.value, headers);
+        return builder.build(RecordBatch.NO_PRODUCER_ID, RecordBatch.NO_PRODUCER_EPOCH, RecordBatch.NO_SEQUENCE);
+    }
+
+    private static SerializedRecord letterOf(Task<?, ?> task, Exception cause, String topic, String groupId) {
         Original original = Objects.requireNonNull(task.original);
         String message = cause.toString();
         List<Header> headers = new ArrayList<>(original.headers);
@@ -148,14 +169,14 @@ final class DeadLetters<K extends @Nullable Object, V extends @Nullable Object>
         headers.add(header(QueueHeaders.DEAD_TOPIC, task.record.topic()));
         headers.add(header(QueueHeaders.DEAD_PARTITION, task.record.partition()));
         headers.add(header(QueueHeaders.DEAD_OFFSET, task.record.offset()));
-        headers.add(header(QueueHeaders.DEAD_GROUP, config.groupId));
+        headers.add(header(QueueHeaders.DEAD_GROUP, groupId));
         task.record.deliveryCount().ifPresent(count -> headers.add(header(QueueHeaders.DEAD_DELIVERY_COUNT, count)));
         headers.add(
                 header(QueueHeaders.DEAD_MESSAGE, message.substring(0, Math.min(message.length(), MAX_CAUSE_CHARS))));
-        RecordBatchBuilder builder = new RecordBatchBuilder(
-                new byte[RecordBatchBuilder.sizeUpperBound(original.key, original.value, headers)], Compression.NONE);
-        builder.append(System.currentTimeMillis(), original.key, original.value, headers);
-        return builder.build(RecordBatch.NO_PRODUCER_ID, RecordBatch.NO_PRODUCER_EPOCH, RecordBatch.NO_SEQUENCE);
+        SerializedRecord letter = new SerializedRecord(
+                topic, task.record.partition(), null, original.key, original.value, new Headers(headers));
+        letter.wrapsPartition = true;
+        return letter;
     }
 
     private static Header header(String name, Object value) {

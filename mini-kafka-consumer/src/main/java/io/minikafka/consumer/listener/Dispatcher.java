@@ -1,11 +1,13 @@
 package io.minikafka.consumer.listener;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,11 +35,26 @@ final class Dispatcher<K extends @Nullable Object, V extends @Nullable Object> {
         this.onEnded = onEnded;
     }
 
-    void start(String name, int threads, Executor executor) {
+    /**
+     * Starts each thread only when it is needed. All are created now, so that they inherit the class loader and the thread-local
+     * values of the caller, and not those of a handler.
+     */
+    void start(String name, int threads, ThreadFactory factory, Executor executor) {
+        List<Runnable> starters = new ArrayList<>(threads);
         for (int i = 1; i <= threads; i++) {
-            Thread thread = new Thread(() -> dispatch(executor), name + "-" + i);
+            Thread thread = factory.newThread(() -> dispatch(executor));
+            thread.setName(name + "-" + i);
             thread.setDaemon(true);
+            starters.add(() -> start(thread));
+        }
+        buffer.startOnDemand(starters);
+    }
+
+    private void start(Thread thread) {
+        try {
             thread.start();
+        } catch (OutOfMemoryError e) {
+            shutdown.fail("the start of a thread", e);
         }
     }
 

@@ -29,7 +29,7 @@ final class GroupSource<K extends @Nullable Object, V extends @Nullable Object> 
     private final Shutdown shutdown;
     private final String groupId;
     private final Unreadables unreadables;
-    private final Commits commits;
+    private final Committer commits;
     private final Assignment assignment;
     private long backoffEndNanos = System.nanoTime();
     private @Nullable RuntimeException unreadable; // stops the listener when the records before it are finished
@@ -40,14 +40,15 @@ final class GroupSource<K extends @Nullable Object, V extends @Nullable Object> 
             Buffer<K, V> buffer,
             Shutdown shutdown,
             ListenerConfig config,
-            Unreadables unreadables) {
+            Unreadables unreadables,
+            Committer commits) {
         this.consumer = consumer;
         this.tasks = tasks;
         this.buffer = buffer;
         this.shutdown = shutdown;
         this.groupId = config.groupId;
         this.unreadables = unreadables;
-        this.commits = new Commits(consumer, buffer, shutdown, config.commitInterval);
+        this.commits = commits;
         this.assignment = new Assignment(consumer, buffer, commits, config);
     }
 
@@ -76,7 +77,7 @@ final class GroupSource<K extends @Nullable Object, V extends @Nullable Object> 
                 read(assignment.isChanging() ? CHANGING_TICK : TICK);
             }
         } catch (WakeupException e) {
-            // a partition has room again
+            // a partition has room again, or the next transaction can begin
         } catch (RecordDeserializationException | BrokerException e) {
             recover(e);
         }
@@ -87,6 +88,11 @@ final class GroupSource<K extends @Nullable Object, V extends @Nullable Object> 
         if (buffer.takeRefill()) {
             consumer.wakeup();
         }
+    }
+
+    @Override
+    public long commitWaitNanos() {
+        return commits.waitNanos();
     }
 
     @Override

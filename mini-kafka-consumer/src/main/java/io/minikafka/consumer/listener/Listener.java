@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>Each record is handled at least once. Records of a partition that have the same key are handled one at a time, in order.
+ * A handler that turns records into other records can have them written {@linkplain ListenerBuilder#startExactlyOnce exactly once}.
  *
  * <p>Threads: any thread may call the methods. The listener polls on a thread of its own, which runs no record handler and keeps
  * the virtual machine alive until the listener has stopped.
@@ -118,7 +119,8 @@ public final class Listener implements AutoCloseable {
         }
         long longestNanos =
                 Math.max(buffer.longestInProgress().toNanos(), System.nanoTime() - polledNanos - Source.TICK.toNanos());
-        return Math.max(longestNanos, metrics.transactionWaitNanos()) > stallTimeout.toNanos()
+        long transactionNanos = Math.max(metrics.transactionWaitNanos(), source.commitWaitNanos());
+        return Math.max(longestNanos, transactionNanos) > stallTimeout.toNanos()
                 ? ListenerState.STALLED
                 : ListenerState.RUNNING;
     }
@@ -169,12 +171,15 @@ public final class Listener implements AutoCloseable {
     /** Releases everything, also after a start that has failed. */
     void end() {
         try (metrics) {
-            buffer.close();
-            source.close();
+            try {
+                buffer.close();
+                source.close();
+            } finally {
+                onEnd.run();
+            }
         } catch (Throwable thrown) {
-            shutdown.fail("closing the consumer", thrown);
+            shutdown.fail("closing its clients", thrown);
         } finally {
-            onEnd.run();
             removeShutdownHook();
             ended.complete(null);
         }

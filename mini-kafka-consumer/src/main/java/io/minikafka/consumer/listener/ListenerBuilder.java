@@ -1,19 +1,25 @@
 package io.minikafka.consumer.listener;
 
 import io.minikafka.common.TopicName;
+import io.minikafka.common.client.RecordOutput;
 import io.minikafka.common.config.ClientSettings;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.metrics.MetricsConfig;
 import io.minikafka.common.serialization.Deserializer;
+import io.minikafka.consumer.ConsumerRecord;
 import io.minikafka.consumer.MiniKafkaConsumer;
 import io.minikafka.consumer.MiniKafkaShareConsumer;
 import io.minikafka.consumer.RecordDeserializationException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +38,7 @@ public final class ListenerBuilder<K extends @Nullable Object, V extends @Nullab
     private static final int QUEUE_RECORDS_PER_HANDLER = 4;
 
     private static final Duration MAX_TIMEOUT = Duration.ofDays(1);
+    private static final String THREAD_PREFIX = "mini-kafka-listener-";
 
     enum Kind {
         GROUP,
@@ -45,6 +52,7 @@ public final class ListenerBuilder<K extends @Nullable Object, V extends @Nullab
     private @Nullable Deserializer<V> valueDeserializer;
     private int concurrency = 1;
     private @Nullable Executor executor;
+    private ThreadFactory threads = HandlerThreads.ofThisJava();
     private Optional<Integer> bufferRecords = Optional.empty();
     private long bufferBytes = 32L << 20;
     private int retries = 5;
@@ -80,6 +88,9 @@ public final class ListenerBuilder<K extends @Nullable Object, V extends @Nullab
      *
      * <p>With more, only the order of each key is kept, and records without a key have no order. Keys are told apart by their
      * serialized bytes. An interceptor that replaces a record must pass on its {@code headers()} object, or the listener stops.
+     *
+     * <p>A thread is started only when a record finds the others busy. On Java 24 and newer the threads are virtual, so handlers that
+     * block in native code or compute for long need an {@link #executor} to run more of them than there are cores.
      */
     public ListenerBuilder<K, V> concurrency(int handlers) {
         concurrency = inRange("concurrency", handlers, 1, MAX_CONCURRENCY);
@@ -108,6 +119,9 @@ public final class ListenerBuilder<K extends @Nullable Object, V extends @Nullab
     /**
      * Limits the unfinished records that the listener holds, including those of running handlers. It pauses at either limit.
      * For a group, half of each limit is reserved for the partitions in equal parts, and a tenth for those that are assigned later.
+     *
+     * <p>With {@link #startExactlyOnce}, finished records and their outputs may take {@code maxBytes} again until they are committed,
+     * in equal parts for the partitions. A partition that has used up its part starts no handler, except for its oldest record.
      *
      * @param maxRecords from 1 to 1,000,000. The default is 10,000 for a group, and for a queue four times the records that
      *     its handlers take at once
@@ -203,8 +217,8 @@ public final class ListenerBuilder<K extends @Nullable Object, V extends @Nullab
     }
 
     /**
-     * How long a record may stay unfinished after its first attempt has begun, or a partition may wait at an open transaction,
-     * before the state is {@link ListenerState#STALLED}. It has no other effect. From 1 ms to one day; one minute by default.
+     * How long a record may stay unfinished after its first attempt has begun, a partition may wait at an open transaction, or
+     * outputs may fail to be committed, before the state is {@link ListenerState#STALLED}. It has no other effect. From 1 ms to one day; one minute by default.
      */
     public ListenerBuilder<K, V> stallTimeout(Duration timeout) {
         stallTimeout = inRange("stallTimeout", timeout, Duration.ofMillis(1), MAX_TIMEOUT);
@@ -245,52 +259,92 @@ public final class ListenerBuilder<K extends @Nullable Object, V extends @Nullab
     public Listener startBatches(int maxRecords, BatchHandler<K, V> handler) {
         Objects.requireNonNull(handler, "handler");
         inRange("maxRecords", maxRecords, 1, MAX_BATCH_RECORDS);
+        Attempts.Call<K, V> call = tasks -> {
+            List<ConsumerRecord<K, V>> records = new ArrayList<>(tasks.size());
+            tasks.forEach(task -> records.add(task.record));
+            handler.handle(Collections.unmodifiableList(records));
+        };
+        return launch(configFor(maxRecords, false), maxRecords, call, null);
+    }
+
+    /**
+     * As {@link #start}, with a handler that returns the records to write. The listener commits them, its dead letters and the
+     * offsets in transactions. So readers with {@code read_committed} see the outputs of each record exactly once, in the order of its
+     * partition.
+     *
+     * <pre>{@code
+     * builder.startExactlyOnce(
+     *         new TransactionalOutput<>(new StringSerializer(), new StringSerializer()),
+     *         order -> List.of(new ProducerRecord<>("bills", order.key(), bill(order.value()))));
+     * }</pre>
+     *
+     * <p>An output that cannot be serialized or exceeds {@code max.request.size} counts as a failure of the handler. One that the
+     * broker refuses stops the listener. The transactional id is the group id, a hyphen and a random UUID.
+     *
+     * @param output a {@code TransactionalOutput} of {@code mini-kafka-producer}, which has the serializers
+     * @throws IllegalStateException for a queue
+     */
+    public <R> Listener startExactlyOnce(RecordOutput<R> output, OutputHandler<K, V, R> handler) {
+        Objects.requireNonNull(output, "output");
+        Objects.requireNonNull(handler, "handler");
+        if (kind != Kind.GROUP) {
+            throw new IllegalStateException("startExactlyOnce is for consumer groups; allowed for a queue: start");
+        }
+        ListenerConfig config = configFor(1, true);
+        RecordOutput.Writer<R> writer = output.open(config.ofProducer(), config.groupId + "-" + UUID.randomUUID());
+        Outputs<K, V, R> outputs = new Outputs<>(handler, writer, THREAD_PREFIX + config.groupId + "-transactions");
+        try {
+            return launch(config, 1, outputs, outputs);
+        } catch (Throwable thrown) {
+            outputs.close();
+            throw thrown;
+        }
+    }
+
+    /** For tests and benchmarks. */
+    ListenerBuilder<K, V> threads(ThreadFactory factory) {
+        threads = factory;
+        return this;
+    }
+
+    private ListenerConfig configFor(int batchRecords, boolean isExactlyOnce) {
         if (deadLetterTopic.isPresent() && (lastFailure.isPresent() || unreadables.action == Unreadables.Action.SKIP)) {
             throw new IllegalStateException(
                     "deadLetters is combined with skipFailed, releaseFailed or skipUnreadable; allowed: either it or those");
         }
-        int ofQueue = Math.min(MAX_BUFFER_RECORDS, QUEUE_RECORDS_PER_HANDLER * concurrency * maxRecords);
+        int ofQueue = Math.min(MAX_BUFFER_RECORDS, QUEUE_RECORDS_PER_HANDLER * concurrency * batchRecords);
         int limit = bufferRecords.orElse(kind == Kind.GROUP ? GROUP_BUFFER_RECORDS : ofQueue);
-        boolean givesUp = retries < Integer.MAX_VALUE && (lastFailure.isPresent() || deadLetterTopic.isPresent());
-        return launch(
-                new ListenerConfig(settings, limit),
-                new Buffer<>(
-                        concurrency,
-                        maxRecords,
-                        limit,
-                        bufferBytes,
-                        givesUp ? Schedule.Admission.STRICT : Schedule.Admission.GROWING),
-                handler);
+        return new ListenerConfig(settings, limit, isExactlyOnce);
     }
 
-    private Listener launch(ListenerConfig config, Buffer<K, V> buffer, BatchHandler<K, V> handler) {
+    private Listener launch(
+            ListenerConfig config, int batchRecords, Attempts.Call<K, V> handler, @Nullable Outputs<K, V, ?> outputs) {
+        boolean givesUp = retries < Integer.MAX_VALUE && (lastFailure.isPresent() || deadLetterTopic.isPresent());
+        Schedule.Admission admission = givesUp ? Schedule.Admission.STRICT : Schedule.Admission.GROWING;
+        Buffer<K, V> buffer = new Buffer<>(concurrency, batchRecords, config.bufferRecords, bufferBytes, admission);
         Shutdown shutdown = new Shutdown(kind, config.groupId, buffer, closeTimeout);
         Tasks.Order order = !ordersKeys ? Tasks.Order.NONE : concurrency == 1 ? Tasks.Order.PARTITION : Tasks.Order.KEY;
-        Tasks<K, V> tasks = new Tasks<>(keyDeserializer, valueDeserializer, order, deadLetterTopic.isPresent());
-        Source source = sourceOf(config, tasks, buffer, shutdown);
+        Tasks<K, V> tasks =
+                new Tasks<>(keyDeserializer, valueDeserializer, order, deadLetterTopic.isPresent(), outputs == null);
+        Source source = sourceOf(config, tasks, buffer, shutdown, outputs);
         ListenerMetrics metrics = new ListenerMetrics(source.metrics(), new MetricsConfig(config.common()));
-        String name = "mini-kafka-listener-" + config.groupId;
+        String name = THREAD_PREFIX + config.groupId;
         Listener listener = new Listener(name, source, buffer, shutdown, metrics, stallTimeout);
         try {
             metrics.register(buffer);
             tasks.load(config.resolved);
             source.subscribe(topics);
-            Attempts.LastFailure<K, V> last = lastFailure.orElse((task, failure) -> {
-                throw failure;
-            });
-            if (deadLetterTopic.isPresent()) {
-                DeadLetters<K, V> letters =
-                        DeadLetters.start(deadLetterTopic.get(), config, buffer, name + "-dead-letters");
-                listener.onEnd(letters::close);
-                last = letters;
+            if (outputs != null) {
+                listener.onEnd(outputs::close);
             }
-            BatchHandler<K, V> called = config.isTraced() ? new TracedHandler<>(handler, config) : handler;
+            Attempts.LastFailure<K, V> last = lastFailureOf(config, buffer, listener);
+            Attempts.Call<K, V> called = config.isTraced() ? new TracedHandler<>(handler, config) : handler;
             Attempts<K, V> attempts = new Attempts<>(buffer, called, new Retries(retries, backoff, isRetriable), last);
             Dispatcher<K, V> dispatcher = new Dispatcher<>(buffer, attempts, shutdown, source::handlerEnded);
             if (executor == null) {
-                dispatcher.start(name + "-handler", concurrency, Runnable::run);
+                dispatcher.start(name + "-handler", concurrency, threads, Runnable::run);
             } else {
-                dispatcher.start(name + "-dispatcher", 1, executor);
+                dispatcher.start(name + "-dispatcher", 1, Thread::new, executor);
             }
             if (shutdownHook) {
                 listener.addShutdownHook();
@@ -303,7 +357,12 @@ public final class ListenerBuilder<K extends @Nullable Object, V extends @Nullab
         }
     }
 
-    private Source sourceOf(ListenerConfig config, Tasks<K, V> tasks, Buffer<K, V> buffer, Shutdown shutdown) {
+    private Source sourceOf(
+            ListenerConfig config,
+            Tasks<K, V> tasks,
+            Buffer<K, V> buffer,
+            Shutdown shutdown,
+            @Nullable Outputs<K, V, ?> outputs) {
         Unreadables unreadable = deadLetterTopic.isPresent() ? Unreadables.DEAD_LETTER : unreadables;
         Deserializer<K> keys = tasks.keyDeserializer();
         Deserializer<V> values = tasks.valueDeserializer();
@@ -311,13 +370,25 @@ public final class ListenerBuilder<K extends @Nullable Object, V extends @Nullab
             return new QueueSource<>(
                     new MiniKafkaShareConsumer<>(config.ofShareConsumer(), keys, values), tasks, buffer, unreadable);
         }
-        return new GroupSource<>(
-                new MiniKafkaConsumer<>(config.ofConsumer(), keys, values),
-                tasks,
-                buffer,
-                shutdown,
-                config,
-                unreadable);
+        MiniKafkaConsumer<K, V> consumer = new MiniKafkaConsumer<>(config.ofConsumer(), keys, values);
+        Committer commits = outputs == null
+                ? new Commits(consumer, buffer, shutdown, config.commitInterval)
+                : new TransactionCommits(consumer, buffer, outputs, shutdown, config.commitInterval);
+        return new GroupSource<>(consumer, tasks, buffer, shutdown, config, unreadable, commits);
+    }
+
+    private Attempts.LastFailure<K, V> lastFailureOf(ListenerConfig config, Buffer<K, V> buffer, Listener listener) {
+        if (deadLetterTopic.isEmpty()) {
+            return lastFailure.orElse((task, failure) -> {
+                throw failure;
+            });
+        } else if (config.isExactlyOnce) {
+            return DeadLetters.asOutputs(deadLetterTopic.get(), config.groupId);
+        }
+        DeadLetters<K, V> letters = DeadLetters.start(
+                deadLetterTopic.get(), config, buffer, THREAD_PREFIX + config.groupId + "-dead-letters");
+        listener.onEnd(letters::close);
+        return letters;
     }
 
     private ListenerBuilder<K, V> afterLastRetry(FailureHandler<K, V> handler, Task.Outcome outcome) {

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,15 +24,18 @@ final class ListenerConfig {
     final String groupId;
     final Duration commitInterval;
     final Duration maxPollInterval;
+    final int bufferRecords;
     /** At most half of the buffer, so that a poll has room before the handlers run out of records. */
     final int maxPollRecords;
 
     final boolean createsTopics;
+    final boolean isExactlyOnce;
     final Map<String, Object> given;
 
     private final List<String> interceptors;
 
-    ListenerConfig(Map<String, Object> given, int bufferRecords) {
+    ListenerConfig(Map<String, Object> given, int bufferRecords, boolean isExactlyOnce) {
+        this.isExactlyOnce = isExactlyOnce;
         this.resolved = ClientSettings.of(given, ConsumerConfig.FETCH_SEARCH, ConsumerConfig.FETCH_WHERE);
         Settings settings = resolved.parse(
                 List.of(
@@ -43,6 +47,7 @@ final class ListenerConfig {
                         ConsumerConfig.INTERCEPTOR_CLASSES),
                 (name, problem) -> {});
         this.given = given;
+        this.bufferRecords = bufferRecords;
         this.groupId = settings.get(ConsumerConfig.GROUP_ID);
         this.commitInterval = Duration.ofMillis(settings.get(ConsumerConfig.AUTO_COMMIT_INTERVAL_MS));
         this.maxPollInterval = Duration.ofMillis(settings.get(ConsumerConfig.MAX_POLL_INTERVAL_MS));
@@ -62,6 +67,9 @@ final class ListenerConfig {
         Map<String, Object> all = new HashMap<>(given);
         override(all, ConsumerConfig.ENABLE_AUTO_COMMIT, "false", "it commits finished records itself");
         override(all, ConsumerConfig.MAX_POLL_RECORDS, Integer.toString(maxPollRecords), "that is half of its buffer");
+        if (isExactlyOnce) {
+            override(all, ConsumerConfig.ISOLATION_LEVEL, "read_committed", "it must not process aborted records");
+        }
         return all;
     }
 
@@ -73,6 +81,13 @@ final class ListenerConfig {
         override(all, ShareConsumerConfig.SHARE_ACKNOWLEDGEMENT_MODE, "explicit", "it accepts only finished records");
         override(all, ShareConsumerConfig.SHARE_ACQUIRE_MODE, "record_limit", "it takes records for free handlers");
         return all;
+    }
+
+    /** Those of the given settings that all clients have. */
+    Map<String, Object> ofProducer() {
+        Map<String, Object> shared = new HashMap<>(given);
+        shared.keySet().retainAll(ClientConfig.KEYS.stream().map(Key::name).collect(Collectors.toSet()));
+        return shared;
     }
 
     /** The settings that all clients have. Call it after the consumer has accepted them. */

@@ -12,7 +12,7 @@ public enum ListenerState {
     CONNECTING,
     /** The application has {@linkplain Listener#pause paused} it. */
     PAUSED,
-    /** A handler, the retries of a record, a deserializer or an open transaction take longer than the {@link ListenerBuilder#stallTimeout}. */
+    /** A handler, the retries of a record, a deserializer, an open transaction or the commit of outputs take longer than the {@link ListenerBuilder#stallTimeout}. */
     STALLED,
     /** It handles records, or waits for them. */
     RUNNING;

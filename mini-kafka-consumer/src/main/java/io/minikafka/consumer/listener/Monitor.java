@@ -19,11 +19,18 @@ final class Monitor {
     private final Condition takeable = lock.newCondition();
     private final Condition changed = lock.newCondition();
     private final LongSupplier nanosToNext;
+    private final Runnable needsTaker;
     private @Nullable Thread leader;
     private long leaderEndNanos;
 
-    /** {@code nanosToNext} is called with the lock, and has the values of {@link Schedule#nanosToNext}. */
-    Monitor(LongSupplier nanosToNext) {
+    /**
+     * Both are called with the lock.
+     *
+     * @param nanosToNext has the values of {@link Schedule#nanosToNext}
+     * @param needsTaker runs whenever a waiting taker would be woken
+     */
+    Monitor(LongSupplier nanosToNext, Runnable needsTaker) {
+        this.needsTaker = needsTaker;
         this.nanosToNext = nanosToNext;
     }
 
@@ -47,17 +54,20 @@ final class Monitor {
         }
     }
 
-    /** Waits until the next task is due, and then runs {@code take} with the lock. */
-    <T> T whenTakeable(Supplier<T> take) {
+    /** Waits until the next task is due, and then runs {@code take} with the lock. If that returns null, it waits again. */
+    <T> T whenTakeable(Supplier<@Nullable T> take) {
         return locked(() -> {
-            for (long nanos = nanosToNext.getAsLong(); nanos > 0; nanos = nanosToNext.getAsLong()) {
-                if (needsLeader(nanos)) {
+            T taken = null;
+            while (taken == null) {
+                long nanos = nanosToNext.getAsLong();
+                if (nanos <= 0) {
+                    taken = take.get();
+                } else if (needsLeader(nanos)) {
                     lead(nanos);
                 } else {
                     takeable.awaitUninterruptibly();
                 }
             }
-            T taken = take.get();
             signalTaker();
             return taken;
         });
@@ -102,6 +112,7 @@ final class Monitor {
         long nanos = nanosToNext.getAsLong();
         if (nanos <= 0 || needsLeader(nanos)) {
             takeable.signal();
+            needsTaker.run();
         }
     }
 }

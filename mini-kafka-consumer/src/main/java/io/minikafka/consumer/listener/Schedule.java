@@ -118,6 +118,22 @@ final class Schedule<K extends @Nullable Object, V extends @Nullable Object> {
         fillAdmitted(nowNanos);
     }
 
+    /** Puts a task back that was just taken. It blocks its key, and is not taken again before its {@link #release}. */
+    void hold(Task<K, V> task, long nowNanos) {
+        task.taken = false;
+        task.isHeld = true;
+        admitted.remove(task);
+        fillAdmitted(nowNanos);
+    }
+
+    void release(Task<K, V> task, long nowNanos) {
+        task.isHeld = false;
+        if (!task.cancelled) {
+            (task.failures == 0 ? ready : parked).add(task);
+            fillAdmitted(nowNanos);
+        }
+    }
+
     /** A cancelled task that was taken still blocks its key, because its handler may be running. */
     void removeCancelled(long nowNanos) {
         byKey.values().forEach(ofKey -> ofKey.removeIf(task -> task.cancelled && !task.taken));
@@ -129,7 +145,7 @@ final class Schedule<K extends @Nullable Object, V extends @Nullable Object> {
     }
 
     private void offer(Task<K, V> first) {
-        if (!first.taken && first.failures == 0) {
+        if (!first.taken && !first.isHeld && first.failures == 0) {
             ready.add(first);
         }
     }

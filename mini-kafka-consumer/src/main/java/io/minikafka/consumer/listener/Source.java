@@ -12,7 +12,7 @@ import java.util.Map;
 /**
  * The consumer of a listener. It fills the buffer, and tells the broker which records are finished.
  *
- * <p>Threads: the polling thread, except for {@link #handlerEnded} and {@link #metrics}.
+ * <p>Threads: the polling thread, except for {@link #handlerEnded}, {@link #commitWaitNanos} and {@link #metrics}.
  */
 interface Source {
     /** The longest single wait of the polling thread, which is how soon it notices a shutdown. */
@@ -26,6 +26,11 @@ interface Source {
     void poll();
 
     default void handlerEnded() {}
+
+    /** As {@link Committer#waitNanos}. */
+    default long commitWaitNanos() {
+        return 0;
+    }
 
     Map<MetricName, ? extends Metric> metrics();
 

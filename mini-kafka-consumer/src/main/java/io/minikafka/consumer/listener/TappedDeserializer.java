@@ -42,14 +42,16 @@ final class TappedDeserializer<T extends @Nullable Object> implements Deserializ
 
     private final Key<String> setting;
     private final boolean copies;
+    private final boolean hashes;
     /** Of the last poll that deserialized anything. A consumer returns those records before it deserializes more. */
     private final IdentityHashMap<Headers, Input> inputs = new IdentityHashMap<>();
 
     private boolean inNewPoll;
     private volatile @Nullable Deserializer<T> delegate; // written before the first poll
 
-    /** Without {@code copies}, an input has only its checksum and hash. */
-    TappedDeserializer(@Nullable Deserializer<T> given, Key<String> setting, boolean copies) {
+    /** Without {@code copies}, an input has only its checksum and hash. Without {@code hashes} too, none is remembered. */
+    TappedDeserializer(@Nullable Deserializer<T> given, Key<String> setting, boolean copies, boolean hashes) {
+        this.hashes = hashes;
         this.delegate = given;
         this.setting = setting;
         this.copies = copies;
@@ -103,7 +105,9 @@ final class TappedDeserializer<T extends @Nullable Object> implements Deserializ
             inNewPoll = false;
             inputs.clear();
         }
-        inputs.put(headers, new Input(data, headers, copies));
+        if (copies || hashes) {
+            inputs.put(headers, new Input(data, headers, copies));
+        }
         return Objects.requireNonNull(delegate).deserialize(topic, headers, data);
     }
 

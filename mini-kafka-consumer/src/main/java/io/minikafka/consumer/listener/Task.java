@@ -1,9 +1,12 @@
 package io.minikafka.consumer.listener;
 
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.client.SerializedRecord;
 import io.minikafka.common.record.Header;
+import io.minikafka.common.record.Headers;
 import io.minikafka.consumer.ConsumerRecord;
 import io.minikafka.consumer.RecordDeserializationException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** One delivery of a record, from the poll to the end of its last attempt. */
@@ -40,10 +43,18 @@ final class Task<K extends @Nullable Object, V extends @Nullable Object> {
     /** For a {@link Fingerprint}: the running sum of its partition before this record. Only the polling thread uses it. */
     long sumBefore;
 
+    /** Null unless the listener processes exactly once. Set before the task is in the buffer. */
+    @Nullable
+    Results results;
+    /** Written by the handler's thread before the task is finished. */
+    List<SerializedRecord> outputs = List.of();
+
     // The buffer's lock guards these fields. While the task is taken, its handler's thread uses the last two without
     // the lock.
     long sequence;
     boolean taken;
+    boolean isHeld; // its partition's results have no room
+    long resultBytes;
     boolean isAlone; // it is not part of a larger batch
     boolean wasTaken;
     long firstTakenNanos;
@@ -65,7 +76,9 @@ final class Task<K extends @Nullable Object, V extends @Nullable Object> {
         this.record = record;
         this.original = original;
         this.unreadable = unreadable;
-        this.bytes = bytesOf(record);
+        this.bytes = Math.max(0L, record.serializedKeySize())
+                + Math.max(0L, record.serializedValueSize())
+                + bytesOf(record.headers());
         this.orderKey = orderKey;
         this.isAlone = unreadable != null;
     }
@@ -80,9 +93,10 @@ final class Task<K extends @Nullable Object, V extends @Nullable Object> {
         return partition() + " at offset " + record.offset();
     }
 
-    private static long bytesOf(ConsumerRecord<?, ?> record) {
-        long sum = Math.max(0L, record.serializedKeySize()) + Math.max(0L, record.serializedValueSize());
-        for (Header header : record.headers()) {
+    static long bytesOf(Headers headers) {
+        long sum = 0;
+        for (int i = 0; i < headers.size(); i++) {
+            Header header = headers.get(i);
             sum += header.key().length() + (header.value() == null ? 0L : header.value().length);
         }
         return sum;

@@ -28,14 +28,23 @@ final class Tasks<K extends @Nullable Object, V extends @Nullable Object> {
 
     private final Order order;
     private final boolean keepsOriginals;
+    private final boolean hashes;
     private final TappedDeserializer<K> keys;
     private final TappedDeserializer<V> values;
 
-    Tasks(@Nullable Deserializer<K> keys, @Nullable Deserializer<V> values, Order order, boolean keepsOriginals) {
+    /** Without {@code hashes}, the hash of each readable record is 0. */
+    Tasks(
+            @Nullable Deserializer<K> keys,
+            @Nullable Deserializer<V> values,
+            Order order,
+            boolean keepsOriginals,
+            boolean hashes) {
+        this.hashes = hashes;
         this.order = order;
         this.keepsOriginals = keepsOriginals;
-        this.keys = new TappedDeserializer<>(keys, ConsumerConfig.KEY_DESERIALIZER, keepsOriginals);
-        this.values = new TappedDeserializer<>(values, ConsumerConfig.VALUE_DESERIALIZER, keepsOriginals);
+        this.keys = new TappedDeserializer<>(
+                keys, ConsumerConfig.KEY_DESERIALIZER, keepsOriginals, hashes || order == Order.KEY);
+        this.values = new TappedDeserializer<>(values, ConsumerConfig.VALUE_DESERIALIZER, keepsOriginals, hashes);
     }
 
     Deserializer<K> keyDeserializer() {
@@ -71,6 +80,9 @@ final class Tasks<K extends @Nullable Object, V extends @Nullable Object> {
 
     /** For a {@link Fingerprint}. Of a record that an interceptor has replaced, only the objects are known. */
     long hashOf(ConsumerRecord<K, V> record) {
+        if (!hashes) {
+            return 0;
+        }
         Input key = keys.inputOf(record);
         Input value = values.inputOf(record);
         Input first = key != null ? key : value;

@@ -27,6 +27,9 @@ public interface OwnedPartition {
      */
     void limit(Amount ofPartition, Amount ofPoll);
 
+    /** Discards what was fetched, and reads from the group's committed offset again, as after the assignment. */
+    void startOver();
+
     /** Adds these records to the lag in the metrics. Any thread may ask for their number. */
     void countAsLag(LongSupplier unfinishedRecords);
 }

@@ -51,7 +51,8 @@ final class AssignmentTest {
                 consumer,
                 buffer,
                 new Commits(consumer, buffer, shutdown, Duration.ofDays(1)),
-                new ListenerConfig(Map.of("group.id", "billing", "max.poll.interval.ms", maxPollIntervalMs), 100));
+                new ListenerConfig(
+                        Map.of("group.id", "billing", "max.poll.interval.ms", maxPollIntervalMs), 100, false));
         for (TopicPartition partition : List.of(FIRST, SECOND)) {
             assignment.own(new FakePartition(partition));
             var record = new ConsumerRecord<>("orders", partition.partition(), 0, "key", "value");

@@ -23,5 +23,8 @@ record FakePartition(
     public void limit(Amount ofPartition, Amount ofPoll) {}
 
     @Override
+    public void startOver() {}
+
+    @Override
     public void countAsLag(LongSupplier unfinishedRecords) {}
 }

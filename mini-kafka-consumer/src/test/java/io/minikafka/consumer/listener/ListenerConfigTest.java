@@ -52,6 +52,6 @@ final class ListenerConfigTest {
     }
 
     private static ListenerConfig config(String name, Object value) {
-        return new ListenerConfig(Map.of("group.id", "g", name, value), 100);
+        return new ListenerConfig(Map.of("group.id", "g", name, value), 100, false);
     }
 }

@@ -78,7 +78,7 @@ final class TasksTest {
     }
 
     private static Tasks<byte[], byte[]> tasks(Tasks.Order order, boolean keepsOriginals) {
-        return new Tasks<>(new ByteArrayDeserializer(), new ByteArrayDeserializer(), order, keepsOriginals);
+        return new Tasks<>(new ByteArrayDeserializer(), new ByteArrayDeserializer(), order, keepsOriginals, true);
     }
 
     private static ConsumerRecord<byte[], byte[]> record(byte[] key) {

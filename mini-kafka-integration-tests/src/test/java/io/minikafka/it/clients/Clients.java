@@ -1,11 +1,16 @@
 package io.minikafka.it.clients;
 
+import io.minikafka.common.TopicPartition;
 import io.minikafka.common.serialization.StringDeserializer;
 import io.minikafka.common.serialization.StringSerializer;
 import io.minikafka.consumer.Consumer;
+import io.minikafka.consumer.ConsumerRecord;
 import io.minikafka.consumer.MiniKafkaConsumer;
 import io.minikafka.producer.MiniKafkaProducer;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Clients for texts, with their defaults unless {@code key, value, ...} say otherwise. */
@@ -22,6 +27,19 @@ public final class Clients {
 
     public MiniKafkaConsumer<String, String> consumer(String... settings) {
         return new MiniKafkaConsumer<>(settings(settings), new StringDeserializer(), new StringDeserializer());
+    }
+
+    /** What a reader with {@code read_committed} finds in the partition now. */
+    List<ConsumerRecord<String, String>> committedRecords(TopicPartition partition) {
+        List<ConsumerRecord<String, String>> records = new ArrayList<>();
+        try (var consumer = consumer()) {
+            consumer.assign(List.of(partition));
+            long end = consumer.endOffsets(List.of(partition)).get(partition);
+            while (consumer.position(partition) < end) {
+                consumer.poll(Duration.ofMillis(100)).forEach(records::add);
+            }
+        }
+        return records;
     }
 
     /** The value of a metric that has no tag but the client id. */

@@ -17,6 +17,7 @@ import io.minikafka.consumer.listener.ListenerState;
 import io.minikafka.consumer.opentelemetry.TracingConsumerInterceptor;
 import io.minikafka.producer.MiniKafkaProducer;
 import io.minikafka.producer.ProducerRecord;
+import io.minikafka.producer.TransactionalOutput;
 import io.minikafka.producer.opentelemetry.TracingProducerInterceptor;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.StatusCode;
@@ -85,6 +86,29 @@ final class TracingTest extends RunningBroker {
                 .hasSize(4)
                 .extracting(SpanData::getTraceId)
                 .containsOnly(spans.get(0).getTraceId());
+    }
+
+    @Test
+    void theOutputOfAListenerContinuesTheTraceOfItsInput() {
+        send(new ProducerRecord<>("orders", "coffee"));
+        send(new ProducerRecord<>("bills", "creates the topic"));
+        StringSerializer text = new StringSerializer();
+
+        try (Listener listener = listener()
+                .startExactlyOnce(
+                        new TransactionalOutput<>(text, text),
+                        order -> List.of(new ProducerRecord<>("bills", "3.50")))) {
+            TopicPartition bills = new TopicPartition("bills", 0);
+            await().atMost(Duration.ofSeconds(60))
+                    .until(() -> listener.stopped().isDone()
+                            || clients.committedRecords(bills).size() == 2);
+
+            Context context = TracingConsumerInterceptor.contextOf(
+                    clients.committedRecords(bills).get(1), sdk);
+            assertThat(processed())
+                    .extracting(SpanData::getSpanId)
+                    .contains(Span.fromContext(context).getSpanContext().getSpanId());
+        }
     }
 
     @Test
