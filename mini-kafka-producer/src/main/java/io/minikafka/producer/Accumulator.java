@@ -159,9 +159,9 @@ final class Accumulator {
         return nanoClock.getAsLong();
     }
 
-    /** An array for a batch that begins with a record of this size. */
-    byte[] allocate(int recordBytes, long maxWaitNanos) throws InterruptedException {
-        return memory.allocate(format.sizes.arrayBytes(recordBytes), maxWaitNanos, wakeSender);
+    /** An array for a batch that needs so many bytes. */
+    byte[] allocate(int bytes, long maxWaitNanos) throws InterruptedException {
+        return memory.allocate(format.sizes.arrayBytes(bytes), maxWaitNanos, wakeSender);
     }
 
     void release(byte[] array) {

@@ -43,9 +43,12 @@ final class BatchSizes {
         return maxBytes;
     }
 
-    /** The same for a topic that accepts batches of up to {@code topicBytes}. An explicit {@code batch.size} ignores that, as in Kafka. */
+    /**
+     * The same for a topic that accepts batches of up to {@code topicBytes}, with room for a codec that enlarges random data. An
+     * explicit {@code batch.size} ignores the topic, as in Kafka.
+     */
     int maxBytes(int topicBytes) {
-        return grows ? Math.min(maxBytes, topicBytes) : maxBytes;
+        return grows ? Math.min(maxBytes, Math.max(1, topicBytes - topicBytes / 64 - SLACK_BYTES)) : maxBytes;
     }
 
     /** The length of the array for a batch that needs so many bytes now. */

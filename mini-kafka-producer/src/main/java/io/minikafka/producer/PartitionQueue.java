@@ -64,22 +64,31 @@ final class PartitionQueue {
             throws InterruptedException {
         SendFuture future;
         boolean full;
+        int arrayBytes;
         lock.lock();
         try {
             accumulator.checkOpen();
             future = tryAppend(timestamp, key, value, headers, callback);
             full = future != null && batches.getLast().isFull();
+            arrayBytes = future == null && maxWaitNanos > 0 ? Math.max(recordBytes, backlogBytes()) : recordBytes;
         } finally {
             lock.unlock();
         }
         if (future == null) {
-            return appendToNew(timestamp, key, value, headers, callback, recordBytes, maxWaitNanos);
+            byte[] array = accumulator.allocate(arrayBytes, maxWaitNanos);
+            return appendToNew(timestamp, key, value, headers, callback, recordBytes, array, maxWaitNanos != NO_WAIT);
         }
         accumulator.appended(false, recordBytes, maxWaitNanos != NO_WAIT);
         if (full) {
             accumulator.wakeSender();
         }
         return future;
+    }
+
+    /** What a batch needs that follows a backlog. It cannot grow later if the buffer is full, and small batches would keep it full. */
+    private int backlogBytes() {
+        ProducerBatch last = batches.peekLast();
+        return last == null || last.wasSent() ? 0 : (int) Math.min(batchBytes, 2L * last.uncompressedBytes());
     }
 
     private SendFuture tryAppend(long timestamp, byte[] key, byte[] value, List<Header> headers, Callback callback) {
@@ -95,9 +104,8 @@ final class PartitionQueue {
             List<Header> headers,
             Callback callback,
             int recordBytes,
-            long maxWaitNanos)
-            throws InterruptedException {
-        byte[] array = accumulator.allocate(recordBytes, maxWaitNanos);
+            byte[] array,
+            boolean maySend) {
         SendFuture future;
         boolean full;
         lock.lock();
@@ -116,7 +124,7 @@ final class PartitionQueue {
                 accumulator.release(array);
             }
         }
-        accumulator.appended(true, recordBytes, maxWaitNanos != NO_WAIT);
+        accumulator.appended(true, recordBytes, maySend);
         if (full && accumulator.linger.choosesItself) { // the sender may be waiting with the other batches
             accumulator.wakeSender();
         }

@@ -34,6 +34,9 @@ final class PartitionSender {
     private BrokerConnection sentTo; // the leader that has the batches in flight; null before the first
     private long lastSentOrder;
 
+    /** Its place in the line for requests; the lowest is first. */
+    long turn;
+
     PartitionSender(
             PartitionQueue queue, DeliveryRules rules, ProducerEpochs epochs, Backoff backoff, EventExecutor owner) {
         this.queue = queue;

@@ -7,6 +7,7 @@ import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.Connection;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +40,7 @@ final class Sender {
     private final Map<PartitionQueue, PartitionSender> partitions = new HashMap<>();
     private final List<PartitionSender> active = new ArrayList<>();
     private final Map<BrokerConnection, ProduceCall> open = new HashMap<>(); // the requests of this round
-    private int firstInRound; // which active partition is first in the next round
+    private long turns; // counts the partitions that have become active or got a place in a request
     private long delayNanos; // until the next batch is due
     private volatile boolean halted; // written by the thread that closes the producer
 
@@ -140,17 +141,21 @@ final class Sender {
     private void takeActivated() {
         PartitionQueue queue;
         while ((queue = accumulator.pollActivated()) != null) {
-            active.add(partitions.computeIfAbsent(queue, newPartition));
+            PartitionSender partition = partitions.computeIfAbsent(queue, newPartition);
+            partition.turn = turns++;
+            active.add(partition);
         }
     }
 
-    /** Offers each partition a place in a request. Returns whether a request was sent. */
+    /**
+     * Offers each partition a place in a request, first those that have waited longest: a full batch fits only into an empty request.
+     * Returns whether a request was sent.
+     */
     private boolean sendRound(long nowNanos) {
         int count = active.size();
-        int first = firstInRound++;
         boolean sent = false;
         for (int i = 0; i < count; i++) {
-            sent |= addNextBatch(active.get(Math.floorMod(first + i, count)), nowNanos);
+            sent |= addNextBatch(active.get(i), nowNanos);
         }
         for (Map.Entry<BrokerConnection, ProduceCall> call : open.entrySet()) {
             if (!call.getValue().isEmpty()) {
@@ -159,6 +164,9 @@ final class Sender {
             }
         }
         open.clear();
+        if (sent) {
+            active.sort(Comparator.comparingLong(partition -> partition.turn));
+        }
         return sent;
     }
 
@@ -182,8 +190,12 @@ final class Sender {
                 leader.get(),
                 call.get().freeBytes(),
                 leaders.topicId(partition.queue().partition()));
-        batch.ifPresent(taken -> call.get().add(partition, taken));
-        if (batch.isEmpty() || call.get().freeBytes() > 0) {
+        if (batch.isEmpty()) {
+            return false;
+        }
+        call.get().add(partition, batch.get());
+        partition.turn = turns++;
+        if (call.get().freeBytes() > 0) {
             return false;
         }
         open.remove(leader.get());

@@ -5,13 +5,18 @@ import static org.awaitility.Awaitility.await;
 
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.serialization.StringSerializer;
+import io.minikafka.testing.Seeds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,7 +51,14 @@ final class DefaultBatchingTest extends ProducerTestBase {
     }
 
     private void awaitRequests(int count) {
-        await().until(() -> broker.seen().size() == count);
+        await().pollInterval(Duration.ofMillis(1)).until(() -> broker.seen().size() == count);
+    }
+
+    /** Waits until each thread waits for a future, and not only for a lock. */
+    private static void awaitBlocked(List<Thread> threads) {
+        await().pollInterval(Duration.ofMillis(1))
+                .until(() -> threads.stream()
+                        .allMatch(thread -> LockSupport.getBlocker(thread) instanceof ForkJoinPool.ManagedBlocker));
     }
 
     private List<Integer> requestBytes() {
@@ -99,29 +111,32 @@ final class DefaultBatchingTest extends ProducerTestBase {
 
     @ParameterizedTest
     @ValueSource(strings = {"none", "zstd"})
-    void threadsThatWaitTogetherShareEachRequest(String codec) throws InterruptedException {
+    void threadsThatWaitTogetherShareEachRequest(String codec) {
         int threads = 16;
         int rounds = 20;
         start(Map.of("compression.type", codec));
+        List<CompletableFuture<Void>> answers =
+                Stream.generate(CompletableFuture<Void>::new).limit(2 + rounds).toList();
+        broker.script(request -> new ScriptedBroker.Plan().answerAfter(answers.get(request.number)));
         List<Thread> all = new ArrayList<>();
         for (int i = 0; i < threads; i++) {
             int records = i == 0 ? rounds + 1 : rounds; // the first thread has a request of its own
-            Thread thread = Thread.ofPlatform().start(() -> {
+            all.add(Thread.ofPlatform().daemon().start(() -> {
                 for (int sent = 0; sent < records; sent++) {
                     send(0).join();
                 }
-            });
-            all.add(thread);
+            }));
             awaitRequests(2);
-            await().pollInterval(Duration.ofMillis(1))
-                    .until(() -> thread.getState() == Thread.State.WAITING && usedBytes() > 0);
+            awaitBlocked(all);
         }
 
-        answer.complete(null);
-        for (Thread thread : all) {
-            thread.join();
+        for (int request = 1; request < answers.size(); request++) {
+            awaitRequests(request + 1);
+            awaitBlocked(all);
+            answers.get(request).complete(null);
         }
 
+        await().until(() -> all.stream().noneMatch(Thread::isAlive));
         assertThat(broker.seen()).hasSize(2 + rounds);
     }
 
@@ -130,7 +145,7 @@ final class DefaultBatchingTest extends ProducerTestBase {
         start(Map.of());
         Thread once = Thread.ofPlatform().start(() -> send(0).join());
         awaitRequests(2);
-        await().until(() -> once.getState() == Thread.State.WAITING);
+        awaitBlocked(List.of(once));
         CompletableFuture<RecordMetadata> other = send(0);
         answer.complete(null);
         once.join();
@@ -169,11 +184,80 @@ final class DefaultBatchingTest extends ProducerTestBase {
         producer.flush();
 
         assertThat(requestBytes()).allMatch(bytes -> bytes <= limit);
-        assertThat(requestBytes().get(2)).isGreaterThan(limit - 200);
+        assertThat(requestBytes().get(2)).isGreaterThan(limit * 9 / 10);
         awaitEmptyBuffer(producer);
         broker.script(request -> new ScriptedBroker.Plan().neverAnswer());
         send(0);
         assertThat(usedBytes()).isLessThanOrEqualTo(1024);
+    }
+
+    @Test
+    void batchesStayLargeWhileThreadsWaitForAFullBuffer() {
+        broker.maxBatchBytes(1 << 20);
+        start(Map.of("buffer.memory", 800_000, "max.in.flight.requests.per.connection", 1));
+        List<Thread> all = Stream.generate(() -> Thread.ofPlatform().daemon().start(() -> {
+                    for (int i = 0; i < 5000; i++) {
+                        send(0);
+                    }
+                }))
+                .limit(8)
+                .toList();
+        await().until(() -> all.stream().allMatch(thread -> thread.getState() == Thread.State.TIMED_WAITING));
+
+        answer.complete(null);
+        await().atMost(Duration.ofSeconds(50)).until(() -> all.stream().noneMatch(Thread::isAlive));
+        producer.flush();
+
+        assertThat(requestBytes().stream().filter(bytes -> bytes < 2000).count())
+                .isLessThan(100);
+    }
+
+    @Test
+    void aFullBatchGetsTheNextEmptyRequestAlthoughOtherPartitionsHaveRecords() {
+        broker.createTopic("orders", 200);
+        broker.maxBatchBytes(1 << 20);
+        start(Map.of("max.request.size", 50_000, "max.in.flight.requests.per.connection", 1));
+        send(0);
+        awaitRequests(2);
+        CompletableFuture<Void> next = new CompletableFuture<>();
+        broker.script(request -> new ScriptedBroker.Plan().answerAfter(next));
+        for (int partition = 0; partition < 100; partition++) {
+            send(partition);
+        }
+        for (int i = 0; i < 1000; i++) {
+            send(199);
+        }
+        answer.complete(null);
+        awaitRequests(3);
+        for (int partition = 0; partition < 100; partition++) {
+            send(partition);
+        }
+
+        next.complete(null);
+        producer.flush();
+
+        assertThat(requestBytes().get(3)).isGreaterThan(49_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"gzip", "snappy", "lz4", "zstd"})
+    void aBatchOfRandomDataFitsAfterItsCompression(String codec) {
+        broker.maxBatchBytes(20_000);
+        Map<String, Object> settings =
+                Map.of("bootstrap.servers", broker.address(), "compression.type", codec, "linger.ms", 60_000);
+        Random random = new Random(Seeds.one());
+        producer = new MiniKafkaProducer<>(settings, new StringSerializer(), (_, _) -> {
+            byte[] value = new byte[9950 + random.nextInt(12)];
+            random.nextBytes(value);
+            return value;
+        });
+
+        for (int i = 0; i < 200; i++) {
+            send(0);
+        }
+        producer.flush();
+
+        assertThat(requestBytes()).allMatch(bytes -> bytes <= 20_000);
     }
 
     @Test
@@ -216,7 +300,7 @@ final class DefaultBatchingTest extends ProducerTestBase {
         start(Map.of("linger.ms", 1000));
         answer.complete(null);
         Thread caller = Thread.ofPlatform().start(() -> send(0).join());
-        await().until(() -> caller.getState() == Thread.State.WAITING);
+        awaitBlocked(List.of(caller));
 
         send(0);
         producer.flush();

@@ -42,10 +42,14 @@ public record MetadataHandler(
         MetadataStore metadata,
         Topics topics,
         TopicRegistry registry,
-        boolean autoCreateAllowed)
+        boolean autoCreateAllowed,
+        int maxRequestBytes)
         implements HandlerSet {
-    /** A worker takes a few jobs at a time, and for each of them a compressed batch is sent whole. */
-    private static final int QUEUE_BATCH_BYTES = 16 << 10;
+    /** For queues: a worker takes a few jobs at a time, and for each of them a compressed batch is sent whole. */
+    private static final int SMALL_BATCH_BYTES = 16 << 10;
+
+    /** Large batches fill requests to the producer's {@code max.request.size}, and a frame above the broker's limit is never retried in parts. */
+    private static final int LARGE_REQUEST_BYTES = 2 << 20;
 
     private static final int NO_CONTROLLER = -1;
 
@@ -168,9 +172,11 @@ public record MetadataHandler(
                 topic.mirror().map(copy -> copy.mirror()),
                 topic.isTiered(),
                 request.leadersOnly ? Optional.of(leaders(client, topic)) : Optional.empty());
-        return registry.maxMessageBytes(topic.name())
+        boolean mayGrow = maxRequestBytes >= LARGE_REQUEST_BYTES
+                && QueueTopics.consumedBy(topic).isEmpty();
+        return registry.maxBatchBytes(topic.name())
                 .filter(any -> request.leadersOnly)
-                .map(bytes -> QueueTopics.consumedBy(topic).isEmpty() ? bytes : Math.min(bytes, QUEUE_BATCH_BYTES))
+                .map(bytes -> mayGrow ? bytes : Math.min(bytes, SMALL_BATCH_BYTES))
                 .map(described::withMaxBatchBytes)
                 .orElse(described);
     }

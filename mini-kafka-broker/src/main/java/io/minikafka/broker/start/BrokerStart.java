@@ -379,7 +379,13 @@ public final class BrokerStart {
         TopicChanges changes = new TopicChanges(metadata, registry, defaults, internal, features.bucket);
         context.dispatcher
                 .with(new MetadataHandler(
-                        identity, addresses(metadata), metadata, topics, registry, config.autoCreateTopics()))
+                        identity,
+                        addresses(metadata),
+                        metadata,
+                        topics,
+                        registry,
+                        config.autoCreateTopics(),
+                        config.network().maxRequestBytes()))
                 .with(new TopicHandlers(topics, changes));
         context.metrics.with(new TopicMetrics(registry));
         return topics;

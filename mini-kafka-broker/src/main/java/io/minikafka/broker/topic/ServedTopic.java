@@ -20,10 +20,10 @@ final class ServedTopic {
     /** The same, but also null where another broker leads. Without a cluster it is the same array. */
     final Partition[] led;
 
-    volatile int maxMessageBytes; // written by the owner of the registry
+    volatile int maxBatchBytes; // written by the owner of the registry
 
-    ServedTopic(TopicImage image, TopicTraffic traffic, Partition[] replicas, Partition[] led, int maxMessageBytes) {
-        this.maxMessageBytes = maxMessageBytes;
+    ServedTopic(TopicImage image, TopicTraffic traffic, Partition[] replicas, Partition[] led, int maxBatchBytes) {
+        this.maxBatchBytes = maxBatchBytes;
         this.image = image;
         this.id = TopicIds.uuid(image.topicId());
         this.traffic = traffic;

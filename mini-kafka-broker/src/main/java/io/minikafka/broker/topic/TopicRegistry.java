@@ -371,9 +371,9 @@ public final class TopicRegistry {
         return Optional.ofNullable(topics.get(topic)).map(served -> served.image.topicId());
     }
 
-    /** The topic's {@code max.message.bytes}, also if this broker has none of its replicas. */
-    public Optional<Integer> maxMessageBytes(String topic) {
-        return Optional.ofNullable(topics.get(topic)).map(served -> served.maxMessageBytes);
+    /** The size of a batch that suits the topic's limits, also if this broker has none of its replicas. */
+    public Optional<Integer> maxBatchBytes(String topic) {
+        return Optional.ofNullable(topics.get(topic)).map(served -> served.maxBatchBytes);
     }
 
     /** The same as 16 bytes. */

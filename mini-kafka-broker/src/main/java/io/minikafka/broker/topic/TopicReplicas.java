@@ -103,7 +103,7 @@ final class TopicReplicas {
 
     private void configure(ServedTopic served, TopicImage topic) {
         TopicConfig config = config(topic);
-        served.maxMessageBytes = config.maxMessageBytes();
+        served.maxBatchBytes = maxBatchBytes(config);
         for (Partition partition : served.partitions()) {
             partition.reconfigure(config);
         }
@@ -314,13 +314,16 @@ final class TopicReplicas {
         takeMirror(topic, replicas);
         if (roles == ReplicaRoles.ALONE) {
             takeEpochs(topic, replicas);
-            return new ServedTopic(
-                    topic, traffic, replicas, replicas, config(topic).maxMessageBytes());
+            return new ServedTopic(topic, traffic, replicas, replicas, maxBatchBytes(config(topic)));
         }
         Partition[] led = Arrays.stream(replicas)
                 .map(replica -> replica != null && roles.assign(replica, topic) ? replica : null)
                 .toArray(Partition[]::new);
-        return new ServedTopic(topic, traffic, replicas, led, config(topic).maxMessageBytes());
+        return new ServedTopic(topic, traffic, replicas, led, maxBatchBytes(config(topic)));
+    }
+
+    private static int maxBatchBytes(TopicConfig config) {
+        return Math.min(config.maxMessageBytes(), config.log().segmentBytes());
     }
 
     private static void takeMirror(TopicImage topic, Partition[] replicas) {

@@ -105,22 +105,32 @@ final class LargeBatchesTest extends CliTestBase {
         assertThat(write("mails", Map.of())).isLessThanOrEqualTo(16 << 10);
     }
 
-    /** No worker finishes a job. Each gets what it would get of batches of 16 KiB. */
     @Test
-    void eightWorkersShareOneLargeBatch() {
-        create("shared", 1);
-        assertThat(write("shared", Map.of())).isGreaterThan(1_000_000);
+    void batchesAreNoLargerThanTheSegmentsOfTheirTopic() {
+        create("segmented", 1);
+        ok(run("configs", "set", "segmented", "segment.bytes=400000"));
+
+        assertThat(write("segmented", Map.of())).isLessThanOrEqualTo(400_000);
+    }
+
+    /** No worker finishes a job. Each gets what it has asked for, and not the rest of the batch. */
+    @ParameterizedTest
+    @ValueSource(strings = {"none", "zstd"})
+    void eightWorkersShareOneLargeBatch(String codec) {
+        String topic = "shared-" + codec;
+        create(topic, 1);
+        write(topic, Map.of("compression.type", codec));
         List<MiniKafkaShareConsumer<String, String>> workers = new ArrayList<>();
         try {
             for (int i = 0; i < 8; i++) {
                 var worker = new MiniKafkaShareConsumer<>(
-                        settings(Map.of("group.id", "sharing", "max.poll.records", 10)),
+                        settings(Map.of("group.id", topic, "max.poll.records", 10)),
                         new StringDeserializer(),
                         new StringDeserializer());
                 workers.add(worker);
-                worker.subscribe(List.of("shared"));
+                worker.subscribe(List.of(topic));
 
-                assertThat(worker.poll(PATIENCE).count()).isBetween(10, 160);
+                assertThat(worker.poll(PATIENCE).count()).isEqualTo(10);
             }
         } finally {
             workers.forEach(MiniKafkaShareConsumer::close);

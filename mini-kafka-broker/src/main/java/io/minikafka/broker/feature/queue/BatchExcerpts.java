@@ -16,7 +16,7 @@ final class BatchExcerpts {
     private static final long MAX_CACHED_BYTES = 4 << 20;
 
     /** An excerpt stays in the heap until it is sent, whereas a region of a file does not. */
-    private static final int MAX_EXCERPT_BYTES = 16 << 10;
+    private static final int MAX_EXCERPT_BYTES = 64 << 10;
 
     private static final int ENTRY_BYTES = 300;
 
@@ -58,7 +58,7 @@ final class BatchExcerpts {
         long offsets = batch.last() - batch.first() + 1;
         int batchBytes = batch.end() - batch.start();
         return wanted <= offsets / 2
-                && batchBytes <= maxBytes / 4
+                && batchBytes <= maxBytes / 2
                 && batchBytes * wanted / offsets <= MAX_EXCERPT_BYTES;
     }
 

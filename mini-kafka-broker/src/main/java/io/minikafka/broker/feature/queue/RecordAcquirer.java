@@ -23,8 +23,10 @@ final class RecordAcquirer {
     /** The most regions that one claim reads while it skips markers and aborted batches. Then other requests have their turn. */
     private static final int MAX_READS = 4;
 
-    /** A claim that continues to the end of a batch treats a much larger one as pieces of this size, so that workers share it. */
-    private static final int PIECE_BYTES = 16 << 10;
+    /** Workers share a batch of this size, or with more offsets than that: no claim continues to its end. */
+    private static final int SHARED_BYTES = 32 << 10;
+
+    private static final int SHARED_OFFSETS = 256;
 
     private static final long NONE = -1;
 
@@ -105,20 +107,22 @@ final class RecordAcquirer {
     }
 
     /** Only the first part of a response can be an excerpt, which bounds the heap of the response. */
-    private boolean mayGetExcerpt() {
-        return !claim.wholeBatches() && claim.emptyHanded();
+    private boolean mayGetExcerpt(RegionBatches.Header batch) {
+        return claim.emptyHanded() && (!claim.wholeBatches() || isShared(batch));
+    }
+
+    private static boolean isShared(RegionBatches.Header batch) {
+        return batch.hasRecords()
+                && (batch.end() - batch.start() >= SHARED_BYTES || batch.last() - batch.first() >= SHARED_OFFSETS);
     }
 
     private LogRegion cut(RegionBatches batches, long first, long last) {
         LogRegion region = batches.cut(first, last);
-        if (!mayGetExcerpt()) {
-            return region;
-        }
         RegionBatches.Header batch = batches.seen().stream()
                 .filter(seen -> seen.last() >= first)
                 .findFirst()
                 .orElseThrow();
-        return excerpts.cut(log, batch, region, first, last);
+        return mayGetExcerpt(batch) ? excerpts.cut(log, batch, region, first, last) : region;
     }
 
     /** The markers that the claim has passed. They count as records here, so that the member can acknowledge all in one request. */
@@ -165,7 +169,7 @@ final class RecordAcquirer {
             boolean isFirst = batches.count() == 1;
             if (batch.end() <= checkedPosition
                     || !log.partition().log().damage().isReplicated()
-                    || (isFirst && mayGetExcerpt() && excerpts.serves(log, batch, claim.maxRecords()))) {
+                    || (isFirst && mayGetExcerpt(batch) && excerpts.serves(log, batch, claim.maxRecords()))) {
                 return true;
             }
             try {
@@ -185,11 +189,9 @@ final class RecordAcquirer {
         @Override
         public Batch next() {
             RegionBatches.Header header = batches.current();
-            long pieces =
-                    claim.wholeBatches() && header.hasRecords() ? (header.end() - header.start()) / PIECE_BYTES : 1;
-            long first = pieces > 1 ? Math.max(nextOffset, header.first()) : header.first();
-            long offsets = Math.ceilDiv(header.last() - header.first() + 1, Math.max(1, pieces));
-            long last = Math.min(header.last(), first + offsets - 1);
+            boolean inPieces = claim.wholeBatches() && isShared(header);
+            long first = inPieces ? Math.max(nextOffset, header.first()) : header.first();
+            long last = inPieces ? Math.min(header.last(), first + Math.max(0, claim.maxRecords() - 1)) : header.last();
             nextOffset = last + 1;
             hasNext = last < header.last();
             return new Batch(first, last, header.hasRecords());
