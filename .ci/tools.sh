@@ -22,6 +22,7 @@ have chromedriver || install chromium-driver
 have promtool || install prometheus
 # Kafka's clients in other languages.
 have kcat || install kcat
+have jq || install jq
 /usr/bin/python3 -c 'import confluent_kafka, kafka' 2>/dev/null || install python3-confluent-kafka python3-kafka
 [ -d /usr/share/gocode/src/github.com/Shopify/sarama ] || install golang-github-shopify-sarama-dev
 have go || install golang-go
