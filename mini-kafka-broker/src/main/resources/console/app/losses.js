@@ -9,9 +9,9 @@ import { AwayError, call } from './api.js';
  */
 export async function lossesOf(change) {
     try {
-        /** @type {{losses: {type: string, name: string, effects: string[]}[]}} */
+        /** @type {{losses: {type: string, name: string, effects: string[], caution?: string}[]}} */
         const { losses } = await call('checkLoss', change);
-        return losses.flatMap(({ type, name, effects }) => effects.map((effect, i) => i === 0 ? `${type} ${name}: ${effect}` : effect));
+        return losses.flatMap(({ type, name, effects: [first, ...others], caution }) => [`${type} ${name}: ${first}`, ...others, ...caution ? [caution] : []]);
     } catch (e) {
         if (e instanceof AwayError) throw e;
         return [`it is not known what this change deletes: ${/** @type {Error} */ (e).message}`];

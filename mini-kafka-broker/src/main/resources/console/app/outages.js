@@ -34,8 +34,8 @@ export function unreadableText(topic, partitions) {
  * @returns {Outage[]} the worst first
  */
 export function outagesOf({ metadata, cluster, groupsProblem }) {
-    const partitions = metadata.topics.flatMap((topic) => topic.partitions.map((p) => ({ ...p, name: `${topic.name}-${p.partition}` })))
-        .sort((a, b) => Number(a.name.startsWith('__')) - Number(b.name.startsWith('__')));
+    const partitions = [...metadata.topics].sort((a, b) => Number(a.internal) - Number(b.internal))
+        .flatMap((topic) => topic.partitions.map((p) => ({ ...p, name: `${topic.name}-${p.partition}` })));
     const offline = partitions.filter(isOffline).map((p) => p.name);
     const lacking = partitions.filter((p) => !isOffline(p) && p.replicas.some((id) => !p.isr.includes(id) && !p.adding?.includes(id)));
     const running = new Set(metadata.brokers.map((broker) => broker.id));

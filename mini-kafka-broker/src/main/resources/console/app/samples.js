@@ -29,7 +29,7 @@ import { poll } from './poll.js';
  *   hasRates: boolean, recordsPerS: number, bytesPerS: number, consumedPerS: number | null,
  *   cluster: import('./cluster.js').Cluster | null, metadata: Metadata, groupsProblem: string, outages: import('./outages.js').Outage[],
  * }} Sample rates are those since the sample before; the first has none, as 0. `groupsProblem` says why some groups are missing
- * @typedef {{controllerId: number, brokers: {id: number, host: string, port: number}[], hasSchemas?: boolean, topics: {name: string,
+ * @typedef {{controllerId: number, brokers: {id: number, host: string, port: number}[], hasSchemas?: boolean, topics: {name: string, internal: boolean,
  *   replicationFactor: number, mirror?: string, tiered?: boolean, partitions: import('./outages.js').Partition[]}[]}} Metadata
  * @typedef {{name: string, partitions: number, offline: number, unknown: number, records: number, sizeBytes: number, endOffsets: number,
  *   recordsPerS: number}} TopicSum the sums lack the partitions that are `unknown`
@@ -94,6 +94,7 @@ async function sample() {
     if (hasHistory && (!before || timeMs - before.timeMs > GAP_MS)) await loadHistory(timeMs);
     const seconds = before ? (timeMs - before.timeMs) / 1000 : 0;
     const topics = sumsByTopic(metadata, logs.partitions);
+    const internal = new Set(metadata.topics.flatMap((/** @type {Metadata['topics'][0]} */ t) => t.internal ? t.name : []));
     let records = 0;
     let size = 0;
     for (const sum of topics.values()) {
@@ -102,7 +103,7 @@ async function sample() {
         // A topic that was deleted and created again, or cleaned up, would count backwards.
         const written = old ? Math.max(0, sum.endOffsets - old.endOffsets) : before ? sum.endOffsets : 0;
         sum.recordsPerS = seconds > 0 ? written / seconds : 0;
-        if (!sum.name.startsWith('__')) records += sum.recordsPerS;
+        if (!internal.has(sum.name)) records += sum.recordsPerS;
         if (seconds > 0) size += Math.max(0, sum.sizeBytes - (old ? old.sizeBytes : 0)) / seconds;
     }
     samples.last = {

@@ -13,8 +13,11 @@ import { toLogin } from './session.js';
  *   transaction?: string, producerId?: number, truncated?: boolean, size?: number}} StreamRecord `transaction` is `open` or
  *   `aborted`; an open one has a `producerId`. `reason` says why a key or value that names a schema is not decoded
  * @typedef {{partition: number, producerId: number, committed: boolean, offset: number}} TransactionEnd
- * @typedef {{scanned: number, matched: number, skipped?: number, incomparable?: number, reason?: string,
- *   partitions: {partition: number, offset: number, end: number}[]}} Progress
+ * @typedef {{scanned: number, matched: number, skipped?: number, incomparable?: number, reason?: string, isPartial?: boolean,
+ *   partitions: {partition: number, offset: number, end: number}[]}} Progress the counts include those of earlier connections. After a
+ *   change of connection they are lower bounds, which `isPartial` says
+ * @typedef {{id: string, progress?: Progress}} Position the id of the last event, and the counts so far
+ * @typedef {Position & {before?: Progress, isResumed?: boolean, over: boolean}} State `before` has the counts of earlier connections
  * @typedef {{
  *   began?: () => void,
  *   record: (record: StreamRecord) => void,
@@ -29,6 +32,7 @@ import { toLogin } from './session.js';
 
 const LONGEST_WAIT_MS = 15_000;
 const PROXY_FAILURES = [502, 504];
+const ADVICE_FOR_PROGRAMS = /; connect without Last-Event-ID.*/;
 
 /**
  * @param {string} topic
@@ -45,11 +49,12 @@ export function streamPath(topic, params) {
  * @param {string} path
  * @param {Listener} listener
  * @param {AbortSignal} signal
- * @param {string} [lastId] of the last event that was seen: the stream begins after it
- * @returns {Promise<string>} the id of the last event
+ * @param {Position} [from] the stream begins after it
+ * @returns {Promise<Position>} where it has stopped
  */
-export async function readStream(path, listener, signal, lastId = '') {
-    const state = { id: lastId, over: false };
+export async function readStream(path, listener, signal, from = { id: '' }) {
+    /** @type {State} */
+    const state = { ...from, over: false };
     let misses = 0;
     while (!signal.aborted && !state.over) {
         try {
@@ -71,9 +76,11 @@ export async function readStream(path, listener, signal, lastId = '') {
                 listener.failed(await refusal(answer));
                 break;
             }
+            state.before = state.progress;
+            state.isResumed = state.id !== '';
             listener.began?.();
             await readEvents(answer, state, listener, signal);
-        } catch (e) {
+        } catch {
             if (signal.aborted) break;
             missed();
         }
@@ -83,7 +90,7 @@ export async function readStream(path, listener, signal, lastId = '') {
             await sleep(waitMs, signal);
         }
     }
-    return state.id;
+    return { id: state.id, progress: state.progress };
 }
 
 /**
@@ -123,7 +130,7 @@ async function refusal(answer) {
 
 /**
  * @param {Response} answer
- * @param {{id: string, over: boolean}} state
+ * @param {State} state
  * @param {Listener} listener
  * @param {AbortSignal} signal
  */
@@ -149,7 +156,7 @@ async function readEvents(answer, state, listener, signal) {
 
 /**
  * @param {string} event
- * @param {{id: string, over: boolean}} state
+ * @param {State} state
  * @param {Listener} listener
  */
 function tell(event, state, listener) {
@@ -167,7 +174,8 @@ function tell(event, state, listener) {
             listener.record(content);
             break;
         case 'progress':
-            listener.progress?.(content);
+            state.progress = summed(state, content);
+            listener.progress?.(state.progress);
             break;
         case 'transaction':
             listener.transaction?.(content);
@@ -177,14 +185,24 @@ function tell(event, state, listener) {
             break;
         case 'end':
             state.over = true;
-            listener.end?.(content);
+            listener.end?.(summed(state, content));
             break;
         case 'failed':
             state.over = true;
-            listener.failed(new Error(content.message));
+            listener.failed(new Error(content.message.replace(ADVICE_FOR_PROGRAMS, '. Show reads the records that it has now.')));
             break;
         default: // waiting, or an event of a later version
     }
+}
+
+/**
+ * @param {State} state
+ * @param {Progress} progress of the present connection
+ * @returns {Progress}
+ */
+function summed({ before, isResumed }, progress) {
+    const sum = (/** @type {'scanned' | 'matched' | 'skipped' | 'incomparable'} */ name) => (before?.[name] ?? 0) + (progress[name] ?? 0);
+    return { ...progress, scanned: sum('scanned'), matched: sum('matched'), skipped: sum('skipped'), incomparable: sum('incomparable'), isPartial: isResumed };
 }
 
 /**

@@ -8,9 +8,11 @@ import { notify } from './notices.js';
 
 /** What the pages about topics share. */
 
-/** @param {string} name */
+const INTERNAL = ['__consumer_offsets', '__transaction_state', '__schemas'];
+
+/** @param {string} name a user's topic from before the registry can have the name of its topic */
 export function isInternal(name) {
-    return name.startsWith('__');
+    return INTERNAL.includes(name) && samples.last?.metadata.topics.find((topic) => topic.name === name)?.internal !== false;
 }
 
 /** @param {import('../samples.js').TopicSum} topic of the last sample */
@@ -95,7 +97,7 @@ export function emptyTopic(name, done) {
 export function deleteTopic(name, done) {
     confirmByName({
         title: 'Delete a topic',
-        warning: 'This deletes its records, also those that still arrive, and what groups have committed for it.',
+        warning: 'This deletes its records, also those that still arrive, and what groups have committed for it. Stop its producers first.',
         dangers: ({ params }) => lossesIn(name, params.topicIds[name], { deleteTopics: [name] }),
         name,
         submit: 'Delete the topic',

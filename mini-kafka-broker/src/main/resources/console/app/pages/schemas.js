@@ -63,8 +63,9 @@ function subjectsPage({ root, query, signal, title }) {
         }
         const [{ versions }, settings] = await Promise.all([LIST, DESCRIBE_SUBJECTS].map(({ method, params }) => call(method, params, signal)));
         rows = versions.map((/** @type {Row} */ latest) => ({ ...latest, ...settingsOf(settings, latest.subject) }));
-        if (level.dataset.level !== settings.compatibility) fill(level, levelButton('', settingsOf(settings, ''), again, signal));
-        level.dataset.level = settings.compatibility;
+        const global = settingsOf(settings, '');
+        if (level.dataset.settings !== JSON.stringify(global)) fill(level, levelButton('', global, again, signal));
+        level.dataset.settings = JSON.stringify(global);
         all.works();
         show();
     }

@@ -1,6 +1,7 @@
 package io.minikafka.test;
 
 import io.minikafka.broker.security.Access;
+import io.minikafka.common.InternalTopics;
 import io.minikafka.common.QueueCount;
 import io.minikafka.common.api.DescribeGroups;
 import io.minikafka.common.api.DescribeQueues;
@@ -46,7 +47,7 @@ final class BrokerReport {
 
     private List<String> topics() {
         return broker.registry().topics(Access.BROKER).keySet().stream()
-                .filter(name -> !name.startsWith("__"))
+                .filter(name -> !InternalTopics.NAMES.contains(name))
                 .toList();
     }
 

@@ -10,6 +10,7 @@ import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.broker.transaction.TransactionCoordinator;
 import io.minikafka.broker.transaction.TransactionDescription;
+import io.minikafka.common.InternalTopics;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.DeleteGroups;
@@ -42,7 +43,7 @@ final class Leftovers {
         hiddenBefore.clear();
         Map<String, Long> counts = new TreeMap<>();
         for (Partition partition : topics.partitions()) {
-            if (!partition.id().topic().startsWith("__")) {
+            if (!InternalTopics.NAMES.contains(partition.id().topic())) {
                 hiddenBefore.put(partition.id(), partition.log().logEndOffset());
                 counts.merge(
                         partition.id().topic(), partition.log().logEndOffset() - partition.logStartOffset(), Long::sum);

@@ -37,6 +37,17 @@ final class ResetTest {
     }
 
     @Test
+    void recordsAlsoGoIfTheNameOfTheirTopicBeginsWithUnderscores() {
+        try (MiniKafka kafka = MiniKafka.start().createTopic("__own")) {
+            kafka.send("__own", "ann", "one coffee");
+
+            kafka.broker().forgetRecords();
+
+            assertThat(kafka.topic("__own").records()).isEmpty();
+        }
+    }
+
+    @Test
     void aMemberThatHasClosedItsConnectionWithoutLeavingGoes() {
         try (MiniKafka kafka = MiniKafka.start().createTopic("orders")) {
             for (int test = 0; test < 3; test++) {

@@ -1,10 +1,10 @@
 package io.minikafka.broker.metadata;
 
 import io.minikafka.broker.storage.LocalFileSystem;
+import io.minikafka.common.InternalTopics;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
@@ -19,13 +19,11 @@ public final class TopicNames {
     /** The id of the registry's topic. A topic of that name with another id is a user's, from a version without a registry. */
     public static final String SCHEMAS_ID = "c2NoZW1hLXJlZ2lzdHJ5AQ";
 
-    private static final Set<String> INTERNAL = Set.of(CONSUMER_OFFSETS, TRANSACTION_STATE, SCHEMAS);
-
     private TopicNames() {}
 
     /** Whether the name is kept for an internal topic. */
     public static boolean isInternal(String name) {
-        return INTERNAL.contains(name);
+        return InternalTopics.NAMES.contains(name);
     }
 
     /** Whether the topic with this name and id is the broker's own. */
@@ -35,7 +33,7 @@ public final class TopicNames {
 
     /** Whether {@code after} has an internal topic that was not there {@code before}. The broker needs it, however many others there are. */
     static boolean anyInternalIn(MetadataImage after, MetadataImage before) {
-        return INTERNAL.stream()
+        return InternalTopics.NAMES.stream()
                 .anyMatch(name ->
                         after.topic(name).isPresent() && before.topic(name).isEmpty());
     }
@@ -75,7 +73,7 @@ public final class TopicNames {
      * @throws BrokerException {@link ErrorCode#INVALID_TOPIC_EXCEPTION}
      */
     public static void checkCase(String name, MetadataImage image, BooleanSupplier diskIgnoresCase) {
-        Optional<String> other = Stream.concat(INTERNAL.stream(), image.topics().keySet().stream())
+        Optional<String> other = Stream.concat(InternalTopics.NAMES.stream(), image.topics().keySet().stream())
                 .filter(name::equalsIgnoreCase)
                 .findFirst();
         if (other.isPresent() && image.topic(name).isEmpty() && diskIgnoresCase.getAsBoolean()) {

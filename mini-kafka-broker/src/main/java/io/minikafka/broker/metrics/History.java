@@ -2,6 +2,7 @@ package io.minikafka.broker.metrics;
 
 import io.minikafka.broker.group.GroupObservation;
 import io.minikafka.broker.topic.Partition;
+import io.minikafka.common.InternalTopics;
 import io.minikafka.common.api.DescribeHistory;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -72,7 +73,7 @@ public final class History {
         long bytes = 0;
         for (Partition partition : partitions) {
             bytes += partition.log().sizeInBytes();
-            if (!partition.id().topic().startsWith("__")) {
+            if (!InternalTopics.NAMES.contains(partition.id().topic())) {
                 records += partition.numberOf(partition.log().logEndOffset());
             }
         }

@@ -10,6 +10,7 @@ import { bytes } from '../../format.js';
 import { readTextFile } from '../../text-file.js';
 import { canBeSaved, check, checkView } from './check.js';
 import { referenceFields } from './reference-fields.js';
+import { settingsButton } from './settings.js';
 import { topicNames } from './topics.js';
 import { areSame, mayBeOutdated, textOf, versionLink, versionsOf } from './version.js';
 
@@ -65,6 +66,11 @@ export function addDialog({ subject: suggested, latest }, signal) {
         result.scrollIntoView({ block: 'start' });
     }
 
+    function settingsChanged() {
+        document.dispatchEvent(new Event('subject-changed'));
+        checkNow();
+    }
+
     async function checkNow() {
         changed();
         const began = changes;
@@ -74,7 +80,9 @@ export function addDialog({ subject: suggested, latest }, signal) {
             const found = await check({ ...draft, references: await references.read(draft, signal) }, signal);
             if (began !== changes) return;
             checked = found;
-            show(checkView(found));
+            const changeSettings = !found.same && !canBeSaved(found)
+                && h('div', { class: 'bar' }, settingsButton('Change the subject’s settings', draft.subject, found.settings, settingsChanged, signal));
+            show(checkView(found, changeSettings));
         } catch (e) {
             if (began === changes) show(errorBox(/** @type {Error} */ (e)));
         }

@@ -41,13 +41,17 @@ export function canBeSaved({ same, reasons, settings }) {
     return !same && reasons.length === 0 && settings.mode === 'READWRITE';
 }
 
-/** @param {Check} checked */
-export function checkView(checked) {
+/**
+ * @param {Check} checked
+ * @param {import('../../dom.js').Child} remedy stands below the verdict
+ */
+export function checkView(checked, remedy) {
     const { draft, latest, same, reasons } = checked;
     const isSample = draft.schemaType === 'JSON' && draft.schema.includes(':') && !JSON_SCHEMA_KEYWORD.test(draft.schema);
     return [
         h('div', { class: 'reads', role: 'status' }, verdict(checked),
             reasons.length > 0 && h('ul', {}, reasons.map((reason) => h('li', {}, reason)))),
+        remedy,
         isSample && h('p', { class: 'hint' }, 'The text has no keyword such as type or properties, so it may be a sample record and no JSON Schema.'),
         draft.references?.map((r) => h('p', {}, `It uses version ${r.version} of ${r.subject}${r.name === r.subject ? '' : ` as ${r.name}`}.`)),
         latest && latest.version !== same?.version

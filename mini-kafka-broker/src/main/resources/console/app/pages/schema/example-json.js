@@ -1,6 +1,10 @@
 // @ts-check
 import { newBudget } from './example-budget.js';
 
+const MOST_TRIES = 1000;
+/** A double keeps so many digits, and the further ones are noise of its arithmetic. */
+const DECIMAL_DIGITS = 15;
+
 /**
  * It follows only the references within the schema.
  *
@@ -11,28 +15,33 @@ export function jsonSchemaExample(text) {
     const root = JSON.parse(text);
     const spend = newBudget();
 
-    /** @type {(schema: any, inside: any[]) => any} undefined for a schema inside itself */
-    const make = (schema, inside) => {
+    /** @type {(schema: any, inside: any[], variant: number) => any} undefined for a schema inside itself. Variants differ, where that is easy */
+    const make = (schema, inside, variant) => {
         spend();
         if (!schema || inside.includes(schema)) return undefined;
-        const inner = (/** @type {any} */ part) => make(part, [...inside, schema]);
-        const given = [schema.const, schema.examples?.[0], schema.default, schema.enum?.[0]].find((value) => value !== undefined);
+        const inner = (/** @type {any} */ part, other = variant) => make(part, [...inside, schema], other);
+        const given = [schema.const, schema.examples?.[variant], variant === 0 ? schema.default : undefined, schema.enum?.[variant] ?? schema.enum?.[0]].find((value) => value !== undefined);
         if (given !== undefined) return given;
         if (schema.$ref) return schema.$ref.startsWith('#') ? inner(pointedAt(root, schema.$ref)) : {};
         const choice = (schema.oneOf ?? schema.anyOf)?.find((/** @type {any} */ each) => each.type !== 'null');
-        const parts = [...schema.allOf ?? [], ...choice ? [choice] : []].map(inner);
-        switch ([schema.type ?? []].flat().find((type) => type !== 'null') ?? (schema.properties && 'object')) {
-            case 'object':
-                return Object.assign(Object.fromEntries(Object.entries(schema.properties ?? {}).map(([name, part]) => [name, inner(part)])), ...parts);
-            case 'array': return [inner(schema.items)].filter((item) => item !== undefined && item !== null);
-            case 'string': return stringExample(schema);
+        const others = [...schema.allOf ?? [], ...choice ? [choice] : []];
+        const parts = others.map((part) => inner(part));
+        const type = [schema.type ?? []].flat().find((each) => each !== 'null') ?? (schema.properties && 'object');
+        switch (type) {
+            case 'object': {
+                const required = (schema.required ?? []).map((/** @type {string} */ name) => [name, schema.additionalProperties ?? {}]);
+                const properties = Object.entries({ ...Object.fromEntries(required), ...schema.properties });
+                return Object.assign(Object.fromEntries(properties.map(([name, part]) => [name, inner(part)])), ...parts);
+            }
+            case 'array': return arrayExample(schema, inner);
+            case 'string': return stringExample(Object.assign({}, schema, ...others), variant);
             case 'integer':
-            case 'number': return schema.minimum ?? (schema.exclusiveMinimum === undefined ? Math.min(0, schema.maximum ?? 0) : schema.exclusiveMinimum + 1);
-            case 'boolean': return false;
+            case 'number': return numberExample(Object.assign({}, schema, ...others), type === 'integer', variant);
+            case 'boolean': return variant > 0;
             default: return parts.length > 1 ? Object.assign({}, ...parts) : parts.length === 1 ? parts[0] : null;
         }
     };
-    return make(root, []);
+    return make(root, [], 0);
 }
 
 /**
@@ -43,11 +52,47 @@ function pointedAt(root, pointer) {
     return pointer.split('/').slice(1).reduce((at, step) => at?.[decodeURIComponent(step).replaceAll('~1', '/').replaceAll('~0', '~')], root);
 }
 
-/** @param {{format?: string, minLength?: number, maxLength?: number}} schema */
-function stringExample({ format = '', minLength = 0, maxLength }) {
+/**
+ * @param {any} schema
+ * @param {(schema: any, variant: number) => unknown} make
+ */
+function arrayExample({ items, prefixItems, additionalItems, minItems = 0, maxItems = Infinity, uniqueItems }, make) {
+    const [first, rest] = Array.isArray(items) ? [items, additionalItems] : [prefixItems ?? [], items];
+    const length = Math.min(maxItems, MOST_TRIES, Math.max(minItems, first.length, 1));
+    return Array.from({ length }, (_, i) => make(first[i] ?? rest ?? {}, uniqueItems ? i : 0))
+        .filter((item, i) => item !== undefined && (item !== null || i < minItems));
+}
+
+/**
+ * @param {any} schema
+ * @param {boolean} isInteger
+ * @param {number} variant
+ */
+function numberExample({ minimum = -Infinity, maximum = Infinity, exclusiveMinimum, exclusiveMaximum, multipleOf }, isInteger, variant) {
+    // In draft 4, an exclusive bound is a boolean beside the other one.
+    const above = exclusiveMinimum === true ? minimum : typeof exclusiveMinimum === 'number' ? exclusiveMinimum : -Infinity;
+    const below = exclusiveMaximum === true ? maximum : typeof exclusiveMaximum === 'number' ? exclusiveMaximum : Infinity;
+    const [low, high] = [Math.max(minimum, above), Math.min(maximum, below)];
+    const fits = (/** @type {number} */ n) => n >= minimum && n > above && n <= maximum && n < below && (!isInteger || Number.isInteger(n));
+    const step = multipleOf ?? 1;
+    const nearest = Math.round(Math.min(high, Math.max(low, 0)) / step);
+    const found = [];
+    for (let i = 0; i < MOST_TRIES && found.length <= variant; i++) {
+        const multiple = (nearest + (i % 2 === 0 ? -i / 2 : (i + 1) / 2)) * step;
+        const n = Number.isInteger(step) ? multiple : Number(multiple.toPrecision(DECIMAL_DIGITS));
+        if (fits(n)) found.push(n);
+    }
+    return found[variant] ?? Number((low + (high - low) / (variant + 2)).toPrecision(DECIMAL_DIGITS));
+}
+
+/**
+ * @param {{format?: string, minLength?: number, maxLength?: number}} schema
+ * @param {number} variant
+ */
+function stringExample({ format = '', minLength = 0, maxLength }, variant) {
     const now = new Date().toISOString();
     return new Map(Object.entries({
         'date-time': now, date: now.slice(0, 10), time: now.slice(11), email: 'ann@example.com', uri: 'https://example.com/',
-        uuid: '00000000-0000-0000-0000-000000000000',
-    })).get(format) ?? 'text'.padEnd(Math.min(minLength, 1000), 'x').slice(0, maxLength);
+        uuid: '00000000-0000-0000-0000-000000000000', hostname: 'example.com', ipv4: '192.0.2.1', ipv6: '2001:db8::1', duration: 'P1D',
+    })).get(format) ?? `${variant || ''}text`.padEnd(Math.min(minLength, 1000), 'x').slice(0, maxLength);
 }

@@ -40,6 +40,8 @@ export async function subjectPage(visit) {
         else goTo(address);
     }, signal);
     const get = (/** @type {number} */ version) => call('getSchema', { subject, version, deleted: true, withViolations: true }, signal);
+    document.addEventListener('subject-changed', showLevel, { signal });
+
     async function showLevel() {
         const settings = settingsOf(await call(DESCRIBE_SUBJECTS.method, { subject }, signal), subject);
         fill(level, settings.mode !== 'READWRITE' && [badge(settings.mode, 'warn'), ' '], levelButton(subject, settings, showLevel, signal));

@@ -42,7 +42,28 @@ export async function wholeRecord(topic, record, signal) {
     return whole;
 }
 
+/**
+ * The first offsets that partitions have now. It is infinite if their topic has been deleted, and absent if it is not known.
+ *
+ * @param {string} topic
+ * @param {string} topicId
+ * @param {number[]} partitions
+ * @param {AbortSignal} signal
+ * @returns {Promise<Map<number, number>>}
+ */
+export async function logStarts(topic, topicId, partitions, signal) {
+    if (partitions.length === 0) return new Map();
+    /** @type {{partitions: {partition: number, topicId?: string, offset: number, error?: import('../../api.js').RpcError}[]}} */
+    const found = await call('listOffsets', { partitions: partitions.map((partition) => ({ topic, partition, timestamp: 'earliest' })) }, signal);
+    return new Map(found.partitions
+        .filter(({ error }) => !error || error.data?.error === 'UNKNOWN_TOPIC_OR_PARTITION')
+        .map((p) => [p.partition, p.error || p.topicId !== topicId ? Infinity : p.offset]));
+}
+
 export class Browser {
+    topicId = '';
+    /** @type {{partition: number, from: number, to: number}[]} the offsets that were deleted before a page could show them */
+    gaps = [];
     /** @type {Call[]} what the last page was made of */
     calls = [];
     /** @type {number[]} the chosen partitions that cannot be read now, and are left out */
@@ -70,7 +91,7 @@ export class Browser {
         this.partition = partition;
         this.pageSize = pageSize;
         this.signal = signal;
-        this.filter = filter;
+        this.filter = filter.search || filter.where ? { ...filter, skipUntestable: true } : {};
     }
 
     /**
@@ -87,13 +108,21 @@ export class Browser {
     }
 
     async more() {
-        this.calls = [];
-        return this.#page(this.#rests);
+        return this.#turn(this.#rests);
     }
 
     async previous() {
+        return this.#turn(this.#rests.slice(0, -2));
+    }
+
+    /** @param {Range[][]} rests */
+    async #turn(rests) {
         this.calls = [];
-        return this.#page(this.#rests.slice(0, -2));
+        const left = rests[rests.length - 1].filter(({ start, end }) => start < end);
+        const starts = await logStarts(this.topic, this.topicId, left.map((r) => r.partition), this.signal);
+        const kept = left.map((r) => ({ ...r, start: Math.min(r.end, Math.max(r.start, starts.get(r.partition) ?? 0)) }));
+        this.gaps.push(...left.map(({ partition, start }, i) => ({ partition, from: start, to: kept[i].start })).filter(({ from, to }) => from < to));
+        return this.#page([...rests.slice(0, -1), kept]);
     }
 
     /** Whether there is anything after the page, as of the first one. */
@@ -110,6 +139,7 @@ export class Browser {
         const params = { topics: [this.topic] };
         const [{ topics }, logs] = await Promise.all([this.#call('metadata', params), describeLogs((...args) => this.#call(...args), params)]);
         throwFirstError(topics);
+        this.topicId = topics[0].topicId;
         if (this.partition !== null && !topics[0].partitions[this.partition]) {
             throw new Error(`${this.topic} has no partition ${this.partition}; allowed: 0 to ${topics[0].partitions.length - 1}`);
         }

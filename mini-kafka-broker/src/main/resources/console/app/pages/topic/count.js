@@ -10,7 +10,7 @@ import { CSV_TYPE, DIALECTS, csvHead, csvRow, fieldCell } from './csv.js';
 import { save } from './download.js';
 import { untestedText } from './filter.js';
 import { Tally, groupingBy } from './tally.js';
-import { suggestedPaths } from './view.js';
+import { PARTS, suggestedPaths } from './view.js';
 
 /** @typedef {import('./tally.js').Row} Row */
 
@@ -33,8 +33,8 @@ export function countDialog(topic, shown, selection, view, pageSignal) {
     let work = new AbortController();
     const dialog = showDialog(`Count records of ${topic}`, h('form', { class: 'stack', onsubmit: run },
         h('p', {}, 'This counts all committed records that Partition, From, Search and Where select.'),
-        field('By', by, 'A field, key, value or partition. Leave it empty for the total.'),
-        h('datalist', { id: 'count-paths' }, [...suggestedPaths(shown), 'key', 'value', 'partition'].map((value) => h('option', { value }))),
+        field('By', by, 'A field, or a part of the record such as key or partition. Leave it empty for the total.'),
+        h('datalist', { id: 'count-paths' }, [...suggestedPaths(shown), ...PARTS].map((value) => h('option', { value }))),
         result,
         h('footer', {}, h('span', { class: 'grow' }),
             h('button', { type: 'button', onclick: () => dialog.close() }, 'Close'),
@@ -77,7 +77,7 @@ function summary({ total, missing, hasGap, progress }, title, rows) {
         progress && untestedText(progress),
     ].filter(Boolean);
     return [
-        h('p', { role: 'status' }, h('strong', {}, counted(total, 'record')), rows.length > 0 && ` with ${counted(rows.length, 'value')}`),
+        h('p', { role: 'status' }, h('strong', {}, hasGap || progress?.skipped ? 'At least ' : '', counted(total, 'record')), rows.length > 0 && ` with ${counted(rows.length, 'value')}`),
         hints.length > 0 && h('p', { class: 'hint' }, hints.join(' ')),
     ];
 }

@@ -50,8 +50,8 @@ export function downloadDialog(topic, shown, selection, view, pageSignal) {
         button.disabled = true;
         try {
             const file = FILES[kind.value];
-            const { records, isAll, isSure } = which.value === 'shown'
-                ? { records: committed, isAll: true, isSure: true }
+            const { records, isAll, isSure, hasGap } = which.value === 'shown'
+                ? { records: committed, isAll: true, isSure: true, hasGap: false }
                 : await matches(topic, selection, (text) => fill(status, text), signal);
             const lines = [];
             for (let size = 0; lines.length < records.length && size < MOST_BYTES;) {
@@ -63,6 +63,7 @@ export function downloadDialog(topic, shown, selection, view, pageSignal) {
             save(`${topic}.${file.ending}`, content);
             fill(status, `${counted(lines.length, 'record')} saved, ${bytes(content.size)}. `,
                 !(isAll && lines.length === records.length) && h('p', { class: 'hint' }, 'There are more records than the limit allows.'),
+                hasGap && h('p', { class: 'hint' }, 'Some records were deleted before they could be read.'),
                 !isSure && h('p', { class: 'hint' }, 'Some records may be missing, because the filter could not test them.'));
         } catch (e) {
             if (!signal.aborted) fill(status, errorBox(/** @type {Error} */ (e)));
@@ -92,7 +93,7 @@ async function matches(topic, selection, tell, signal) {
     const isAll = !browser.hasMore && records.length <= MOST_RECORDS;
     records.splice(MOST_RECORDS);
     await decode(records, signal);
-    return { records, isAll, isSure: !browser.hasUntested };
+    return { records, isAll, isSure: !browser.hasUntested, hasGap: browser.gaps.length > 0 };
 }
 
 /**

@@ -1,5 +1,4 @@
 // @ts-check
-import { reading } from '../../forms.js';
 import { tokensOf } from '../../json.js';
 import { CELL_CHARS, CSV_TYPE, DIALECTS, csvHead, csvRow, fieldCell, textCell } from './csv.js';
 import { fieldsOf, partOf, wholeField } from './view.js';
@@ -67,9 +66,8 @@ function csv(dialect) {
             record.partition,
             record.offset,
             record.timestamp < 0 ? '' : new Date(record.timestamp).toJSON()?.replace('.000Z', 'Z') ?? textCell(String(record.timestamp), dialect),
-            ...[wholeField(record, 'key', view), ...fieldsOf(record, view.columns), wholeField(record, 'value', view)]
+            ...[wholeField(record, 'key', view), ...fieldsOf(record, view.columns, view), wholeField(record, 'value', view), wholeField(record, 'headers', view)]
                 .map((field) => fieldCell(field, dialect)),
-            textCell(record.headers?.map(({ key, value }) => `${key}: ${value === null ? null : reading(value).text}`).join('\n') || undefined, dialect),
         ], dialect),
     };
 }

@@ -51,7 +51,8 @@ export function filterFields(query) {
  *
  * @param {import('../../stream.js').Progress} progress
  */
-export function untestedText({ skipped, incomparable }) {
-    return (skipped ? ` ${count(skipped)} were too much work to test.` : '')
-        + (incomparable ? ` ${count(incomparable)} had a value that could not be compared, such as a text that is no time or number.` : '');
+export function untestedText({ skipped, incomparable, isPartial }) {
+    const bound = isPartial ? 'At least ' : '';
+    return (skipped ? ` ${bound}${count(skipped)} could not be tested: too large, too deep, or without a JSON form.` : '')
+        + (incomparable ? ` ${bound}${count(incomparable)} had a value that could not be compared, such as a text that is no time or number.` : '');
 }

@@ -15,7 +15,9 @@ export function gapNotes(topic) {
     const notes = new Map();
     /** @type {Map<number, number>} by partition, where its first gap begins */
     const firstGaps = new Map();
+    let removedRows = 0;
     const note = (/** @type {string} */ kind, /** @type {string} */ text) => {
+        if (text === (notes.get(kind) ?? '')) return; // a screen reader would repeat them
         if (text === '') notes.delete(kind);
         else notes.set(kind, text);
         fill(root, [...notes].map(([name, each]) => h('p', { class: name === 'unreadable' ? 'error' : 'hint' }, each)));
@@ -32,8 +34,14 @@ export function gapNotes(topic) {
         clear: () => {
             notes.clear();
             firstGaps.clear();
+            removedRows = 0;
             fill(root);
         },
+        /** @param {number} rows further ones */
+        removed: (rows) => note('removed', `Deleted since it was read, and no longer shown: ${counted(removedRows += rows, 'record')}.`),
+        /** @param {string} text of `untestedText` */
+        untested: (text) => note('untested', text && `The filter has left out records.${text}`),
+        replacedTopic: () => note('linked', 'The linked record has been deleted with its topic. This is a new topic with the same name.'),
         /** @param {number[]} partitions */
         unreadable: (partitions) => note('unreadable', partitions.length > 0 ? `Records are missing, because ${unreadableText(topic, partitions)}.` : ''),
         /**

@@ -18,6 +18,10 @@ export class Matches {
     total = 0;
     /** The matches that belong to earlier pages. */
     earlier = 0;
+    /** The matches of aborted transactions. */
+    aborted = 0;
+    /** @type {Map<string, number>} the matches of each open transaction */
+    #open = new Map();
     /** @type {StreamRecord[]} */
     #kept = [];
     /** @type {Map<number, number>} by partition, since a stream that breaks can repeat records */
@@ -41,17 +45,27 @@ export class Matches {
         if (record.offset <= (this.#lastOffsets.get(record.partition) ?? -1)) return;
         this.#lastOffsets.set(record.partition, record.offset);
         this.total++;
+        const transaction = `${record.partition}:${record.producerId}`;
+        if (record.transaction === 'open') this.#open.set(transaction, (this.#open.get(transaction) ?? 0) + 1);
+        if (record.transaction === 'aborted') this.aborted++;
         if (this.after && this.order(record, this.after) <= 0) this.earlier++;
         else if (this.#kept.push(record) > 2 * this.size) this.page();
     }
 
     /** @param {import('../../stream.js').TransactionEnd} end */
     endTransaction({ partition, producerId, committed }) {
+        if (!committed) this.aborted += this.#open.get(`${partition}:${producerId}`) ?? 0;
+        this.#open.delete(`${partition}:${producerId}`);
         for (const record of this.#kept) {
             if (record.transaction === 'open' && record.partition === partition && record.producerId === producerId) {
                 record.transaction = committed ? undefined : 'aborted';
             }
         }
+    }
+
+    /** The matches of transactions that have not ended. */
+    get open() {
+        return [...this.#open.values()].reduce((a, b) => a + b, 0);
     }
 
     page() {

@@ -16,26 +16,29 @@ import { FAILURE_HEADER, sourceOf } from './headers.js';
  *
  * @param {string} topic
  * @param {{partition: number | string, offset: number | string}} place
+ * @param {string} [topicId] keeps it from opening a record of a later topic with this name
  */
-function recordAddress(topic, { partition, offset }) {
-    return link(['topics', topic, 'records'], { partition: String(partition), from: 'offset', offset: String(offset), open: `${partition}:${offset}` });
+function recordAddress(topic, { partition, offset }, topicId = '') {
+    return link(['topics', topic, 'records'],
+        { partition: String(partition), from: 'offset', offset: String(offset), open: `${partition}:${offset}`, topicId });
 }
 
 /**
  * What can be done with a record that is open.
  *
  * @param {string} topic
+ * @param {string} topicId
  * @param {StreamRecord} record
  * @param {boolean} isMirrored
  * @param {(to: string, change: (whole: StreamRecord) => StreamRecord) => void} send opens the dialog
  */
-export function recordActions(topic, record, isMirrored, send) {
+export function recordActions(topic, topicId, record, isMirrored, send) {
     const source = sourceOf(record);
     const queue = header(record, 'group');
     const button = (/** @type {string} */ text, /** @type {() => void} */ onclick) => h('button', { type: 'button', onclick }, text);
     return [
         source && h('a', { href: recordAddress(source.topic, source) }, 'The original record'),
-        copyButton(() => urlOf(recordAddress(topic, record)), 'Copy link'),
+        copyButton(() => urlOf(recordAddress(topic, record, topicId)), 'Copy link'),
         source && offer(button(`Send back to ${source.topic}`, () => send(source.topic, (whole) => ({
             ...whole, partition: Number(source.partition), headers: whole.headers.filter(({ key }) => !FAILURE_HEADER.test(key)),
         }))), 'WRITE', 'topic', source.topic),

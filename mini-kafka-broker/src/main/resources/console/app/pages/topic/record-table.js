@@ -85,6 +85,15 @@ export function recordTable(caption, most, actions) {
             body.prepend(...records.slice(-most).reverse().map(rowOf));
             while (rows(body) > most) removeRow(lastRow(body));
         },
+        /**
+         * @param {(record: StreamRecord) => boolean} isGone
+         * @returns {number} how many it has removed
+         */
+        remove: (isGone) => {
+            const gone = [...body.children].filter((tr) => shown.has(tr) && isGone(/** @type {StreamRecord} */ (shown.get(tr))));
+            gone.forEach(removeRow);
+            return gone.length;
+        },
         /** @param {TransactionEnd[]} ends in their order, of transactions whose records may be shown as open */
         endTransactions: (ends) => {
             for (const tr of /** @type {NodeListOf<HTMLElement>} */ (body.querySelectorAll('tr[data-transaction=open]'))) {
@@ -145,7 +154,7 @@ function row(record, view, actions, pattern) {
         h('td', { class: 'num', 'data-title': 'Offset' }, button),
         h('td', { class: 'time', 'data-title': 'Time' }, time(timestamp)),
         h('td', { class: key === null ? 'none' : 'mono', 'data-title': 'Key' }, shown('key', 60)),
-        fieldsOf(record, view.columns).map((field, i) => h('td', { class: 'chosen mono', 'data-title': view.columns[i].title },
+        fieldsOf(record, view.columns, view).map((field, i) => h('td', { class: 'chosen mono', 'data-title': view.columns[i].title },
             oneLine(field?.isJson ? withCharacters(field.text) : field?.text ?? '', 60))),
         h('td', { class: `value ${value === null ? 'none' : 'mono'}`, 'data-title': 'Value' },
             transaction && transactionBadge(transaction),

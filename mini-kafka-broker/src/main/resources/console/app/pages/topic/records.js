@@ -8,10 +8,11 @@ import { fill, h, setText } from '../../dom.js';
 import { count, counted, duration } from '../../format.js';
 import { isOffline } from '../../outages.js';
 import { offer } from '../../permissions.js';
+import { poll } from '../../poll.js';
 import { link, remember } from '../../router.js';
 import { onSamples } from '../../samples.js';
-import { readStream, streamPath } from '../../stream.js';
-import { Browser, wholeRecord } from './browse.js';
+import { streamPath } from '../../stream.js';
+import { Browser, logStarts, wholeRecord } from './browse.js';
 import { countDialog } from './count.js';
 import { downloadDialog } from './download.js';
 import { filterFields } from './filter.js';
@@ -35,6 +36,7 @@ import { viewFields } from './view-fields.js';
 const PAGE = 100;
 const MOST_ROWS = 500;
 const SEARCH_PAGE = 200;
+const CHECK_DELETIONS_MS = 2000;
 /** The table marks uncommitted records, and the status counts untestable ones. */
 const SHOWS_ALL = { isolation: 'read_uncommitted', skipUntestable: 'true' };
 
@@ -60,7 +62,7 @@ export function recordsTab({ root, topic, partitions, isMirrored, query, signal 
     const previous = h('button', { type: 'button', id: 'previous', hidden: true });
     const more = h('button', { type: 'button', id: 'more', hidden: true });
     const records = recordTable(`Records of ${topic}`, MOST_ROWS,
-        (record) => recordActions(topic, record, isMirrored(), (to, change) => send(record, to, change)));
+        (record) => recordActions(topic, topicId, record, isMirrored(), (to, change) => send(record, to, change)));
     const view = viewFields(query, records, rememberFields);
     const action = (/** @type {string} */ text, /** @type {() => void} */ onclick) =>
         offer(h('button', { type: 'button', class: 'quiet', id: text.toLowerCase(), onclick }, text), 'READ', 'topic', topic);
@@ -79,6 +81,11 @@ export function recordsTab({ root, topic, partitions, isMirrored, query, signal 
     let followed = null;
     /** The record that a link has named, as long as its page is shown. */
     let linked = query.get('open') ?? '';
+    let linkedTopicId = query.get('topicId') ?? '';
+    /** The id of the topic whose records are shown. */
+    let topicId = '';
+    /** @type {import('./follow.js').Seen & {fields: string} | null} how far a view of the newest records has read */
+    let seen = null;
     let work = new AbortController();
     signal.addEventListener('abort', () => work.abort());
 
@@ -92,6 +99,7 @@ export function recordsTab({ root, topic, partitions, isMirrored, query, signal 
         records.root,
         h('div', { class: 'bar' }, previous, more));
     fill(root, all.root);
+    const checkDeletions = poll(removeDeleted, { everyMs: CHECK_DELETIONS_MS, signal });
     document.addEventListener('records-changed', shownAnew, { signal });
     start();
 
@@ -124,6 +132,18 @@ export function recordsTab({ root, topic, partitions, isMirrored, query, signal 
     /** What was produced or deleted here is to be seen, unless somebody reads older records. */
     function shownAnew() {
         if (!followed && from.isNewest() && filter.isEmpty()) start();
+        else checkDeletions();
+    }
+
+    async function removeDeleted() {
+        if (!progress.hidden) return; // a running search would show them again
+        const read = new Set(records.all());
+        const starts = await logStarts(topic, topicId, [...new Set([...read].map((record) => record.partition))], signal);
+        const rows = records.remove((record) => read.has(record) && record.offset < (starts.get(record.partition) ?? 0));
+        if (rows === 0) return;
+        missing.removed(rows);
+        followed?.follower.lost(rows);
+        if (!isFollowing()) setText(status, `${counted(records.count(), 'record')} shown.`);
     }
 
     /**
@@ -149,6 +169,7 @@ export function recordsTab({ root, topic, partitions, isMirrored, query, signal 
             ...filter.params(),
             ...view.params(),
             open: linked,
+            topicId: linked && linkedTopicId,
         }));
     }
 
@@ -161,11 +182,13 @@ export function recordsTab({ root, topic, partitions, isMirrored, query, signal 
         if (isFollowing()) stopped('Paused');
         else if (followed?.fields === chosenFields()) following(followed.follower);
         else {
+            const after = seen?.fields === chosenFields() ? seen : undefined;
             begin(async () => {
+                topicId = after?.topicId ?? '';
                 const path = await pathOfWork(true);
-                followed = { follower: new Follower(path, records, missing), fields: chosenFields() };
+                followed = { follower: new Follower(path, records, missing, after), fields: chosenFields() };
                 await following(followed.follower);
-            });
+            }, after !== undefined && previous.hidden === true);
         }
     }
 
@@ -181,16 +204,20 @@ export function recordsTab({ root, topic, partitions, isMirrored, query, signal 
      * Ends what was going on, and begins something else.
      *
      * @param {() => Promise<void>} task
+     * @param {boolean} [keepsView] whether it adds to what is shown
      */
-    async function begin(task) {
+    async function begin(task, keepsView = false) {
         work.abort();
         work = new AbortController();
         const mine = work.signal;
-        records.clear();
+        if (!keepsView) {
+            records.clear();
+            missing.clear();
+        }
         records.mark(filter.pattern());
-        followed = null;
+        followed = seen = null;
+        topicId = '';
         idle();
-        missing.clear();
         flush = () => {};
         rememberFields();
         try {
@@ -256,10 +283,19 @@ export function recordsTab({ root, topic, partitions, isMirrored, query, signal 
         const browser = new Browser(topic, chosenPartition(), PAGE, work.signal);
         curl = async () => browser.calls;
         setText(status, 'Reading…');
+        const fields = chosenFields();
         const begins = await readStart();
         const page = await browser.first(begins);
+        browser.signal.throwIfAborted();
+        topicId = browser.topicId;
+        linkedTopicId ||= topicId;
+        rememberFields();
         await showPage(browser, page);
-        missing.before(begins, linked, browser.ranges, page);
+        if (linked && linkedTopicId !== topicId) missing.replacedTopic();
+        else missing.before(begins, linked, browser.ranges, page);
+        if (begins.kind === 'latest' && browser.unreadable.length === 0) {
+            seen = { fields, topicId, ends: new Map(browser.ranges.map((r) => [r.partition, r.end])) };
+        }
     }
 
     /**
@@ -272,10 +308,11 @@ export function recordsTab({ root, topic, partitions, isMirrored, query, signal 
         fill(failure, undecoded && errorBox(undecoded));
         records.clear();
         records.append(page);
-        records.open(linked);
+        if (linkedTopicId === topicId) records.open(linked);
         setText(status, page.length === 0 ? 'No records here.' : `${counted(page.length, 'record')}, ${
             from.isNewest() ? 'newest first' : 'oldest first'}.`);
         missing.unreadable(browser.unreadable);
+        browser.gaps.splice(0).forEach(missing.deleted);
         const turn = (/** @type {() => Promise<StreamRecord[]>} */ read) => async () => {
             more.onclick = previous.onclick = null; // a second click would pass over a page
             linked = '';
@@ -321,6 +358,7 @@ export function recordsTab({ root, topic, partitions, isMirrored, query, signal 
         const mine = work.signal;
         const [params, { topics }] = await Promise.all([streamParams(forever), call('metadata', { topics: [topic] }, mine)]);
         mine.throwIfAborted();
+        topicId ||= topics[0].topicId;
         /** @type {import('../../outages.js').Partition[]} */
         const chosen = params.partition === '' ? topics[0].partitions : [];
         const readable = chosen.filter((p) => !isOffline(p)).map((p) => p.partition);
@@ -343,7 +381,7 @@ export function recordsTab({ root, topic, partitions, isMirrored, query, signal 
         stop.hidden = false;
         setText(status, 'Searching…');
         searched = '';
-        const summary = await runSearch(path, matches, {
+        const { summary, last } = await runSearch(path, matches, {
             show,
             broken,
             progress: (scanned, total) => {
@@ -355,6 +393,9 @@ export function recordsTab({ root, topic, partitions, isMirrored, query, signal 
         show();
         idle();
         setText(status, summary);
+        if (matches.newestFirst && last.reason === 'end' && (partition.value !== '' || last.partitions.length >= partitions)) {
+            seen = { fields, topicId, ends: new Map(last.partitions.map((p) => [p.partition, p.offset])), progress: last };
+        }
         const page = matches.page();
         // The place of a page means nothing in another search.
         const turnTo = (/** @type {StreamRecord[]} */ ends) => () => chosenFields() === fields ? begin(() => searching(ends)) : start();

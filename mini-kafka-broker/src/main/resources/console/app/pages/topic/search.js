@@ -12,7 +12,7 @@ const SHOW_EVERY_MS = 500;
  * @param {import('./matches.js').Matches} matches
  * @param {{show: () => void, progress: (scanned: number, total: number) => void, broken: (waitMs: number) => void}} listener
  * @param {AbortSignal} signal
- * @returns {Promise<string>} the summary; fails unless all records were searched
+ * @returns {Promise<{summary: string, last: import('../../stream.js').Progress}>} fails unless all records were searched
  */
 export async function runSearch(path, matches, listener, signal) {
     let shownTotal = 0;
@@ -39,9 +39,12 @@ export async function runSearch(path, matches, listener, signal) {
     clearInterval(timer);
     signal.throwIfAborted();
     if (failure) throw failure;
-    const { total, earlier } = matches;
+    const { total, earlier, aborted, open } = matches;
+    const uncommitted = [aborted > 0 && `${count(aborted)} aborted`, open > 0 && `${count(open)} in an open transaction`].filter(Boolean);
     const shown = matches.page().length;
-    return `${counted(last.scanned, 'record')} searched, ${count(total)} found`
+    const summary = `${last.isPartial ? 'At least ' : ''}${counted(last.scanned, 'record')} searched, ${count(total)} found`
+        + (uncommitted.length > 0 ? ` (${uncommitted.join(', ')})` : '')
         + (shown < total ? `; ${count(earlier + 1)} to ${count(earlier + shown)} are shown, ${matches.newestFirst ? 'newest' : 'oldest'} first.` : '.')
         + untestedText(last) + (hasGap ? ' Some records were deleted before they could be searched.' : '');
+    return { summary, last };
 }

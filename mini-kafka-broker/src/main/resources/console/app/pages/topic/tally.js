@@ -2,7 +2,7 @@
 import { count } from '../../format.js';
 import { readToEnd } from '../../stream.js';
 import { wholeRecord } from './browse.js';
-import { fieldsOf, parseColumns, wholeField } from './view.js';
+import { fieldsOf, parseColumns } from './view.js';
 
 /**
  * Counts the records of a stream, optionally by a field. Only the counts are kept.
@@ -21,15 +21,13 @@ const NULL = { text: 'null', isJson: true };
 const NATURAL_ORDER = new Intl.Collator('en', { numeric: true });
 
 /**
- * @param {string} text `key`, `value`, `partition` or the path of a field
+ * @param {string} text a part of the record, or the path of a field
  * @param {import('./view.js').View} view
  * @returns {Grouping}
  */
 export function groupingBy(text, view) {
-    if (text === 'partition') return (record) => ({ text: String(record.partition), isJson: true });
-    if (text === 'key' || text === 'value') return (record) => wholeField(record, text, view);
     const columns = parseColumns(text, 'By', 1);
-    return (record) => fieldsOf(record, columns)[0];
+    return (record) => fieldsOf(record, columns, view)[0];
 }
 
 export class Tally {
@@ -64,7 +62,7 @@ export class Tally {
      * @param {AbortSignal} signal
      */
     async read(topic, params, signal) {
-        await readToEnd(topic, { ...params, limit: '', decode: String(this.#grouping !== null) }, {
+        await readToEnd(topic, { ...params, limit: '', skipUntestable: 'true', decode: String(this.#grouping !== null) }, {
             record: (record) => this.#receive(record),
             gap: () => (this.hasGap = true),
             end: (progress) => (this.progress = progress),

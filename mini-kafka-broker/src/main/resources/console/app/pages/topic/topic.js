@@ -5,7 +5,7 @@ import { errorBox } from '../../components/errors.js';
 import { mirrorLink } from '../../components/mirrors.js';
 import { heading } from '../../components/panel.js';
 import { loadSubjects, marksByTopic, showMarks } from '../../components/topic-marks.js';
-import { deleteTopic, emptyTopic, isInternal, replicasOf } from '../../components/topics.js';
+import { deleteTopic, emptyTopic, replicasOf } from '../../components/topics.js';
 import { fill, h } from '../../dom.js';
 import { may, offer, offerIf } from '../../permissions.js';
 import { poll } from '../../poll.js';
@@ -55,7 +55,7 @@ export async function topicPage({ root, path, query, signal, title }) {
         let { mirror } = found;
         const note = h('p', { id: 'mirrored', class: 'note' });
         const showHeading = () => {
-            fill(heads, heading(topic, !isInternal(topic) && [!mirror && [produceButton(topic, signal), emptyButton(topic)], deleteButton(topic)]));
+            fill(heads, heading(topic, !found.internal && [!mirror && [produceButton(topic, signal), emptyButton(topic)], deleteButton(topic)]));
             fill(note, mirror && ['Read-only until the mirror ', mirrorLink({ name: mirror }), ' is promoted. Produce records at its source.']);
         };
         showHeading();

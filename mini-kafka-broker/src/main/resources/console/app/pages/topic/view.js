@@ -7,7 +7,7 @@ import { membersOf, tokensOf } from '../../json.js';
  * How a reader wants to see records: the forms of keys and values, and the fields that get a column.
  *
  * @typedef {import('../../stream.js').StreamRecord} StreamRecord
- * @typedef {{title: string, part: 'key' | 'value' | 'headers', path: string[]}} Column
+ * @typedef {{title: string, part: string, path: string[]}} Column `part` is one of PARTS; an empty path means all of it
  * @typedef {{key: string, value: string, columns: Column[]}} View an empty form means the automatic one
  * @typedef {{text: string, isJson: boolean}} Field a string without its quotes, or other JSON as it is
  */
@@ -18,12 +18,14 @@ const MOST_SUGGESTIONS = 100;
 const MOST_NUMBER_CHARS = 40;
 /** An exponent needs a fraction, since 12e45 is more likely an id in hex. */
 const NUMBER = /^-?(0|[1-9]\d*)(\.\d+([eE][+-]?\d+)?)?$/;
-const PARTS = /** @type {const} */ (['key', 'value', 'headers']);
+const WITH_FIELDS = ['key', 'value', 'headers'];
+/** As in `consume --columns`. */
+export const PARTS = [...WITH_FIELDS, 'partition', 'offset', 'time', 'timestamp'];
 const STEP = /\s*(?:\.?([^\s.,[\]"']+)|\[(\d+)\]|\[("(?:[^"\\]|\\.)*")\]|\['([^']*)'\])/y;
 
 /**
- * @param {string} text paths as in a filter, between commas: `value.items[0].name, key.id, headers["trace id"]`. A path that begins
- *   with another name is one of the value
+ * @param {string} text paths as in a filter, between commas: `value.items[0].name, key.id, headers["trace id"]`, or PARTS. A path that
+ *   begins with another name is one of the value
  * @param {string} [label] of the form field, for messages
  * @param {number} [most]
  * @returns {Column[]}
@@ -42,8 +44,9 @@ export function parseColumns(text, label = 'Columns', most = MOST_COLUMNS) {
         if (path.length === 0 || (at < text.length && text[at] !== ',')) {
             throw new Error(`${label} has "${text[at]}" at character ${at + 1}; allowed: paths such as value.items[0].name, between commas`);
         }
-        const part = PARTS.find((name) => path.length > 1 && path[0] === name);
-        columns.push({ title: text.slice(start, at).trim(), part: part ?? 'value', path: part ? path.slice(1) : path });
+        const title = text.slice(start, at).trim();
+        const part = path.length > 1 ? WITH_FIELDS.find((name) => path[0] === name) : PARTS.find((name) => title === name);
+        columns.push({ title, part: part ?? 'value', path: part ? path.slice(1) : path });
     }
     if (columns.length > most) throw new Error(`${label} has ${columns.length} fields; allowed: at most ${most}`);
     return columns;
@@ -61,35 +64,49 @@ export function partOf(record, part, view) {
 }
 
 /**
- * A whole key or value. Text that is a number counts as one, as in `consume`, unless the reader has chosen text.
+ * A whole part of a record, as `consume` prints it. A key or value that is a number counts as one, unless the reader has chosen text.
  *
  * @param {StreamRecord} record
- * @param {'key' | 'value'} part
+ * @param {string} part one of PARTS
  * @param {View} view
  * @returns {Field | undefined}
  */
 export function wholeField(record, part, view) {
+    if (part === 'partition' || part === 'offset' || part === 'timestamp') return { text: String(record[part]), isJson: true };
+    if (part !== 'key' && part !== 'value') return { text: part === 'time' ? timeText(record) : headersText(record), isJson: false };
     const read = partOf(record, part, view);
     if (read === null) return undefined;
     const isNumber = read.form === 'text' && view[part] === '' && read.text.length <= MOST_NUMBER_CHARS && NUMBER.test(read.text);
     return { text: read.text, isJson: isNumber || ['schema', 'json', 'number', 'float'].includes(read.form) };
 }
 
+/** @param {StreamRecord} record */
+function timeText({ timestamp }) {
+    return timestamp < 0 ? '-' : new Date(timestamp).toJSON()?.replace('.000Z', 'Z') ?? String(timestamp);
+}
+
+/** @param {StreamRecord} record */
+function headersText({ headers = [] }) {
+    return headers.map(({ key, value }) => `${key}=${value === null ? null : reading(value).text}`).join();
+}
+
 /**
  * @param {StreamRecord} record
  * @param {Column[]} columns
+ * @param {View} view
  * @returns {(Field | undefined)[]} for each column
  */
-export function fieldsOf(record, columns) {
+export function fieldsOf(record, columns, view) {
     /** @type {Record<string, string[] | null>} */
     const parsed = {};
     return columns.map(({ part, path }) => {
+        if (path.length === 0) return wholeField(record, part, view);
         if (part === 'headers') {
             const value = record.headers?.findLast((header) => header.key === path.join('.'))?.value;
             return value === undefined ? undefined : { text: value === null ? 'null' : reading(value).text, isJson: value === null };
         }
         /** @type {string[] | null | undefined} */
-        let tokens = parsed[part] ??= jsonOf(record, part);
+        let tokens = parsed[part] ??= jsonOf(record, part === 'key' ? 'key' : 'value');
         for (const name of path) tokens = tokens && membersOf(tokens).get(name);
         if (!tokens) return undefined;
         return tokens[0].startsWith('"') ? { text: JSON.parse(tokens[0]), isJson: false } : { text: tokens.join(''), isJson: true };

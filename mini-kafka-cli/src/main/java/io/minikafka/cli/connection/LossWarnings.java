@@ -7,6 +7,7 @@ import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.api.CheckLoss;
 import io.minikafka.common.api.DeleteRecords;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Tells what a change would delete, as the broker says in {@code checkLoss}. */
 public record LossWarnings(Session session, Streams streams) {
@@ -14,12 +15,16 @@ public record LossWarnings(Session session, Streams streams) {
 
     /** A check that fails is a warning too. */
     public List<String> of(CheckLoss.Request change) {
-        return of(change, 0);
+        return of(change, 0, false);
     }
 
-    /** Names the affected groups, for a command that has shown the numbers of records. */
-    public void printGroups(List<String> deletedTopics, List<DeleteRecords.Partition> cuts) {
-        print(of(new CheckLoss.Request(List.of(), List.of(), List.of(), deletedTopics, cuts, List.of()), 1));
+    /**
+     * Names the affected groups, for a command that has shown the numbers of records.
+     *
+     * @param isOpen whether the user can still act before the change
+     */
+    public void printGroups(List<String> deletedTopics, List<DeleteRecords.Partition> cuts, boolean isOpen) {
+        print(of(new CheckLoss.Request(List.of(), List.of(), List.of(), deletedTopics, cuts, List.of()), 1, isOpen));
     }
 
     public void print(List<String> warnings) {
@@ -37,15 +42,19 @@ public record LossWarnings(Session session, Streams streams) {
         return session.retrying(() -> session.call(change)).losses;
     }
 
-    private List<String> of(CheckLoss.Request change, int skippedEffects) {
+    private List<String> of(CheckLoss.Request change, int skippedEffects, boolean withCautions) {
         try {
-            return check(change).stream()
-                    .flatMap(loss -> loss.effects.stream()
-                            .skip(skippedEffects)
-                            .map(effect -> loss.type + " " + loss.name + ": " + effect))
-                    .toList();
+            List<CheckLoss.Loss> losses = check(change);
+            Stream<String> effects = losses.stream()
+                    .flatMap(loss -> about(loss, loss.effects.stream().skip(skippedEffects)));
+            Stream<String> cautions = losses.stream().flatMap(loss -> about(loss, loss.caution.stream()));
+            return (withCautions ? Stream.concat(effects, cautions) : effects).toList();
         } catch (CliException e) {
             return List.of("not checked for deleted records: " + e.getMessage());
         }
+    }
+
+    private static Stream<String> about(CheckLoss.Loss loss, Stream<String> sentences) {
+        return sentences.map(sentence -> loss.type + " " + loss.name + ": " + sentence);
     }
 }

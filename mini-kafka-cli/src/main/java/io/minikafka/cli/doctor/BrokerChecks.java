@@ -187,7 +187,7 @@ final class BrokerChecks {
     private static Finding partitions(Collection<TopicDescription> topics, LogDirDescription logs) {
         List<String> out = new ArrayList<>();
         topics.stream()
-                .sorted(Comparator.comparing(topic -> topic.name().startsWith("__")))
+                .sorted(Comparator.comparing(TopicDescription::isInternal))
                 .forEach(topic -> topic.partitions().stream()
                         .filter(partition -> partition.leader().isEmpty()
                                 || partition

@@ -141,7 +141,7 @@ record ClusterChecks(Session session) {
 
     private static String names(Collection<TopicDescription> topics, Predicate<TopicPartitionInfo> concerned) {
         return topics.stream()
-                .sorted(Comparator.comparing(topic -> topic.name().startsWith("__")))
+                .sorted(Comparator.comparing(TopicDescription::isInternal))
                 .flatMap(topic -> topic.partitions().stream()
                         .filter(concerned)
                         .map(partition -> topic.name() + "-" + partition.partition()))

@@ -5,6 +5,7 @@ import io.minikafka.cli.cluster.ClusterView;
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
+import io.minikafka.common.InternalTopics;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.BrokenLink;
 import io.minikafka.common.api.DescribeCluster;
@@ -196,7 +197,7 @@ final class NetworkCheck {
     private String blockedNames() {
         int more = blocked.size() - NAMED_PARTITIONS;
         return blocked.stream()
-                        .sorted(Comparator.comparing(id -> id.topic().startsWith("__")))
+                        .sorted(Comparator.comparing(id -> InternalTopics.NAMES.contains(id.topic())))
                         .limit(NAMED_PARTITIONS)
                         .map(TopicPartition::toString)
                         .collect(Collectors.joining(", "))

@@ -6,6 +6,7 @@ import io.minikafka.cli.cluster.ClusterView;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.mirror.MirroredTopics;
 import io.minikafka.cli.terminal.Amount;
+import io.minikafka.common.InternalTopics;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.DescribeProducers;
 import io.minikafka.common.api.DescribeTransactions;
@@ -125,7 +126,8 @@ record TransactionChecks(Session session) {
         Set<String> mirrored = MirroredTopics.of(session).keySet();
         List<TopicPartition> own = ids.stream()
                 .filter(id -> !mirrored.contains(id.topic()))
-                .filter(id -> !id.topic().startsWith("__") || id.topic().equals(OFFSETS))
+                .filter(id ->
+                        !InternalTopics.NAMES.contains(id.topic()) || id.topic().equals(OFFSETS))
                 .toList();
         return session.call(new DescribeProducers.Request(own)).partitions;
     }

@@ -24,6 +24,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Plans the section {@code topics}, and the topics that queues need. */
 final class TopicPlanner {
@@ -82,7 +83,11 @@ final class TopicPlanner {
                     .filter(name ->
                             !wanted.containsKey(name) && plan.setup.scope().hasTopic(name))
                     .toList();
-            plan.lossByDeletion(surplus).forEach((name, loss) -> delete(existing.get(name), loss.effects));
+            plan.lossByDeletion(surplus)
+                    .forEach((name, loss) -> delete(
+                            existing.get(name),
+                            Stream.concat(loss.effects.stream(), loss.caution.stream())
+                                    .toList()));
         }
     }
 

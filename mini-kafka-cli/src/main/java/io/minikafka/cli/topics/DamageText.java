@@ -1,5 +1,6 @@
 package io.minikafka.cli.topics;
 
+import io.minikafka.common.InternalTopics;
 import io.minikafka.common.api.DamagedOffsets;
 
 /** What {@code topics check} and {@code doctor} say about damaged records. */
@@ -16,13 +17,12 @@ public final class DamageText {
             return "the broker is copying the records from another replica, and mini-kafka doctor lists them until it is done."
                     + " Check its disk. If the repair does not end, start all brokers; the broker's log says what it waits for";
         }
-        String givingUp = damage.partition.topic().startsWith("__")
+        String givingUp = InternalTopics.NAMES.contains(damage.partition.topic())
                 ? "mini-kafka broker accept-loss gives them up"
                 : "mini-kafka topics trim " + damage.partition.topic() + " -p " + damage.partition.partition()
                         + " --before " + (damage.lastOffset + 1)
                         + " deletes them and all earlier records of the partition";
-        boolean isSkipped =
-                damage.kind.equals("missing") && !damage.partition.topic().startsWith("__");
+        boolean isSkipped = damage.kind.equals("missing") && !InternalTopics.NAMES.contains(damage.partition.topic());
         return "no other replica can repair these records. Stop the broker, put the file back from a backup, start it and run"
                 + " mini-kafka topics check. Without a backup, " + givingUp
                 + (isSkipped ? "; mini-kafka topics dismiss-loss only ends this report" : "");

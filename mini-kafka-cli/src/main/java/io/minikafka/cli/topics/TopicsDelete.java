@@ -56,7 +56,8 @@ public final class TopicsDelete extends ClientCommand {
                 show(found, logs);
                 names.stream().filter(tiered.topics()::contains).forEach(name -> showTiered(name, tiered));
             }
-            new LossWarnings(session, streams).printGroups(List.copyOf(names), List.of());
+            new LossWarnings(session, streams)
+                    .printGroups(List.copyOf(names), List.of(), consent.isDryRun() || !consent.isGiven());
             RestoreHint hint = RestoreHint.NONE;
             if (consent.isDryRun()) {
                 validate(session, List.copyOf(names));

@@ -65,7 +65,7 @@ public final class TopicsTrim extends ClientCommand {
             DeleteRecords.Request request =
                     new DeleteRecords.Request(cuts.stream().map(Cut::element).toList());
             if (records > 0) {
-                new LossWarnings(session, streams).printGroups(List.of(), request.partitions);
+                new LossWarnings(session, streams).printGroups(List.of(), request.partitions, false);
             }
             if (!consent.isDryRun() && records > 0) {
                 consent.ask(streams, "Delete " + Amount.count(records, "record") + "?");

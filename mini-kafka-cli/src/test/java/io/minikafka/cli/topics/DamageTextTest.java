@@ -13,4 +13,14 @@ final class DamageTextTest {
 
         assertThat(DamageText.remedy(damage)).contains("topics trim orders -p 2 --before 40 ", "all earlier records");
     }
+
+    @Test
+    void onlyTheBrokersOwnTopicsCannotBeTrimmed() {
+        assertThat(remedyIn("__own")).contains("topics trim __own");
+        assertThat(remedyIn("__consumer_offsets")).contains("accept-loss");
+    }
+
+    private static String remedyIn(String topic) {
+        return DamageText.remedy(new DamagedOffsets(new TopicPartition(topic, 0), 20, 39, "corrupt", "20.log", false));
+    }
 }

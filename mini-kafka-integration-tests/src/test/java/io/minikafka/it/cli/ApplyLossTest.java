@@ -125,13 +125,15 @@ final class ApplyLossTest extends CliTestBase {
                             delete topic dlq.jobs
                               ! this deletes all its records (0)
                             delete topic jobs
-                              ! this deletes all its records (2)
+                              ! this deletes all its records (up to 2)
                               ! queue mailers has 2 unfinished jobs in it
+                              ! %1$s
                             delete topic orders
-                              ! this deletes all its records (3)
+                              ! this deletes all its records (up to 3)
                               ! group billing is reading it with 1 member
+                              ! %1$s
                             4 differences; nothing was changed
-                            """);
+                            """.formatted(LossWarningsTest.COMES_BACK));
         }
         String cluster = "cluster " + clusterId + " at " + address() + "\n";
         assertThat(run(THREE_TOPICS, Terminals.NONE, "apply", "-", "--dry-run").err())
@@ -152,7 +154,7 @@ final class ApplyLossTest extends CliTestBase {
 
         assertThat(ran.out())
                 .contains(
-                        "! the topic has 2 records, and 1 of them is older than 7d\n",
+                        "! the topic has up to 2 records, and all of them expire within 7d; at least 1 of its offsets is that old already\n",
                         "! queue mailers has 2 unfinished jobs in it\n");
         assertThat(ran.status()).isEqualTo(ExitCode.USAGE);
     }

@@ -17,6 +17,10 @@ final class LossWarningsTest extends CliTestBase {
                 .get(0);
     }
 
+    static final String COMES_BACK =
+            "a producer that still runs will create it again, with the default partitions and configs;"
+                    + " stop the producers first";
+
     private static List<String> effects(String change) {
         List<String> effects = new ArrayList<>();
         rpc("checkLoss", change)
@@ -39,7 +43,7 @@ final class LossWarningsTest extends CliTestBase {
         fill("orders");
         List<String> expected = List.of(
                 "the new retention.ms can delete records",
-                "the topic has 3 records, and 3 of them are older than 30 ms",
+                "the topic has up to 3 records, and all of them are older than 30 ms",
                 "group of-orders has not read 2 of these records");
 
         Ran declined = run("n\n", PERSON, "configs", "set", "orders", "retention.ms=30");
@@ -53,6 +57,16 @@ final class LossWarningsTest extends CliTestBase {
     }
 
     @Test
+    void aRecentRecordDoesNotHideTheOldOnesBehindIt() {
+        createWithoutRetention("backfilled", 1);
+        produce("backfilled", "{\"value\":\"new\"}\n" + "{\"value\":\"old\",\"timestamp\":1000}\n".repeat(9), "--json");
+
+        assertThat(effects("{'topics':[{'name':'backfilled','set':{'retention.ms':'1h'}}]}"))
+                .contains(
+                        "the topic has up to 10 records, and all of them expire within 1h; some may be that old already");
+    }
+
+    @Test
     void aSizeLimitIsNotExplainedByTheAgeOfRecords() {
         create("sized", 1);
         produce("sized", "a\nb\n");
@@ -60,7 +74,7 @@ final class LossWarningsTest extends CliTestBase {
         assertThat(effects("{'topics':[{'name':'sized','set':{'retention.bytes':'1000'}}]}"))
                 .containsExactly(
                         "the new retention.bytes can delete records",
-                        "the topic has 2 records, and each partition may keep only its newest 1,000 bytes");
+                        "the topic has up to 2 records, and each partition may keep only its newest 1,000 bytes");
     }
 
     @Test
@@ -101,7 +115,7 @@ final class LossWarningsTest extends CliTestBase {
         Ran ran = run("configs", "set", "--broker", "log.retention.ms=1h", "--dry-run");
 
         assertThat(ran.err())
-                .contains("topic inheriting: the topic has 2 records, and 0 of them are older than 1h")
+                .contains("topic inheriting: the topic has up to 2 records, and all of them expire within 1h")
                 .doesNotContain("topic own");
     }
 
@@ -113,7 +127,8 @@ final class LossWarningsTest extends CliTestBase {
         assertThat(run("topics", "trim", "bills", "--before", "2", "--dry-run").err())
                 .isEqualTo("warning: topic bills: group of-bills has not read 1 of these records\n");
         assertThat(run("topics", "delete", "bills", "--dry-run").err())
-                .isEqualTo("warning: topic bills: group of-bills has not read 2 of these records\n");
+                .isEqualTo("warning: topic bills: group of-bills has not read 2 of these records\n"
+                        + "warning: topic bills: " + COMES_BACK + "\n");
         assertThat(rpc("checkLoss", "{'deleteRecords':[{'topic':'bills','partition':0,'offset':-1}]}")
                         .at("/losses/0")
                         .toString())
@@ -128,7 +143,8 @@ final class LossWarningsTest extends CliTestBase {
         produce("parcels", "b\nc\n", "--partition", "1");
 
         assertThat(run("topics", "delete", "parcels", "--dry-run").err())
-                .isEqualTo("warning: topic parcels: group couriers has not read 2 of these records\n");
+                .isEqualTo("warning: topic parcels: group couriers has not read 2 of these records\n"
+                        + "warning: topic parcels: " + COMES_BACK + "\n");
     }
 
     @Test

@@ -35,6 +35,7 @@ final class ConsoleCsvTest extends ConsoleTestBase {
                                 .map(json -> "{\"a\":" + json + "}"))
                 .toList();
         rpc.createWith(kind, values);
+        rpc.produce(kind, 0, "[{'value':'v','headers':[{'key':'a','value':'b'},{'key':'c','value':null}]}]");
         open("topics/" + kind + "?from=earliest&columns=a");
         browser.find("td.value");
         browser.click("#download");
@@ -42,14 +43,14 @@ final class ConsoleCsvTest extends ConsoleTestBase {
 
         String file = browser.download("dialog button[type=submit]", folder);
 
-        String printed = run("consume " + kind + " " + options + " --columns key,value.a,value -b 127.0.0.1:" + port());
+        String printed =
+                run("consume " + kind + " " + options + " --columns key,value.a,value,headers -b 127.0.0.1:" + port());
         assertThat(file.charAt(0))
                 .as("a byte-order mark in both, or in neither")
                 .isEqualTo(printed.charAt(0));
         assertThat(file.lines().skip(1).map(row -> row.split(",", 4)[3]))
-                .hasSameSizeAs(values)
-                .containsExactlyElementsOf(
-                        printed.lines().skip(1).map(row -> row + ",").toList());
+                .hasSize(values.size() + 1)
+                .containsExactlyElementsOf(printed.lines().skip(1).toList());
     }
 
     private static String run(String command) {

@@ -65,9 +65,10 @@ final class ConsoleGapsTest extends ConsoleTestBase {
         rpc.call("createPartitions", "{'topics':[{'name':'paused','partitions':2}]}");
         rpc.produce("paused", 1, "[{'value':'new'}]");
 
+        browser.awaitText("#missing", "no longer shown: 1 record.");
         browser.awaitText("#record-status", "3 records came");
-        assertThat(browser.textsOf("td.value")).containsExactly("new", "meanwhile", "before");
-        assertThat(browser.textOf("#missing")).isEqualTo("Offsets 1 to 2 of partition 0 were deleted.");
+        assertThat(browser.textsOf("td.value")).containsExactly("new", "meanwhile");
+        assertThat(browser.textsOf("#missing p")).hasSize(2).contains("Offsets 1 to 2 of partition 0 were deleted.");
         browser.awaitAny("[name=partition] option[value='1']");
     }
 

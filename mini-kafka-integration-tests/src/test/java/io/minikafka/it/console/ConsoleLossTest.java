@@ -78,7 +78,7 @@ final class ConsoleLossTest extends ConsoleTestBase {
 
         browser.click("#delete-topic");
 
-        browser.awaitText("#dangers", "all its records (500)");
+        browser.awaitText("#dangers", "all its records (up to 500)");
         browser.awaitText("#dangers", "trimmed-readers");
     }
 

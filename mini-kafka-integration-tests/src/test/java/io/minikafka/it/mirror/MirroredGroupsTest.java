@@ -158,7 +158,8 @@ final class MirroredGroupsTest extends MirrorTestBase {
         commit(there, "slow", 1);
         create("move", source, ",sinceMs:" + (System.currentTimeMillis() + 1)).result();
 
-        assertHoldsUpAPromotion("group slow has not read the records of orders-0 that --since has left out");
+        assertHoldsUpAPromotion(
+                "group slow has not read the records of orders-0 that mini-kafka mirror create --since has left out");
         commit(there, "slow", 3);
         promote("");
     }

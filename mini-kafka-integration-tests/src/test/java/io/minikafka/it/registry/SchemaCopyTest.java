@@ -434,7 +434,7 @@ final class SchemaCopyTest {
             assertRefused(
                     url,
                     Map.of(),
-                    "schema.registry.ssl.truststore.location in the file of --source-config, or"
+                    "schema.registry.ssl.truststore.location in the file of mini-kafka mirror create --source-config, or"
                             + " schema.registry.ssl.truststore.certificates in the source config");
             copy.check(url, Map.of("schema.registry.ssl.truststore.certificates", pem.replace('\n', ' ')))
                     .join();

@@ -43,8 +43,9 @@ public final class LossFeature implements Feature {
     private HandlerSet handlers(FeatureContext broker, Executor thread, Executor planner) {
         Handler<CheckLoss.Request, CheckLoss.Result> handler = (request, exchange) -> {
             CallsOfClient calls = callsOf(exchange.client(), broker);
-            LossCheck rules =
-                    new LossCheck(calls, new Losses(calls, broker.clock().millis()));
+            LossCheck rules = new LossCheck(
+                    calls,
+                    new Losses(calls, broker.clock().millis(), broker.config().autoCreateTopics()));
             exchange.replyWith(calls.runOn(thread, () -> rules.check(request)));
         };
         Handler<PlanMoves.Request, PlanMoves.Result> planMoves = (request, exchange) -> {

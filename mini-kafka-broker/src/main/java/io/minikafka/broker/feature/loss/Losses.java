@@ -28,16 +28,19 @@ import java.util.stream.Collectors;
  */
 final class Losses {
     private static final String COMPACTS_JOBS = "compaction can delete unfinished jobs without dead letters in queue ";
+    private static final String COMES_BACK =
+            "a producer that still runs will create it again, with the default partitions and configs;"
+                    + " stop the producers first";
 
     private final CallsOfClient calls;
     private final long nowMs;
-
+    private final boolean autoCreatesTopics;
     private final Readers readers;
 
-    Losses(CallsOfClient calls, long nowMs) {
+    Losses(CallsOfClient calls, long nowMs, boolean autoCreatesTopics) {
         this.calls = calls;
         this.nowMs = nowMs;
-
+        this.autoCreatesTopics = autoCreatesTopics;
         this.readers = new Readers(calls);
     }
 
@@ -46,8 +49,8 @@ final class Losses {
         LossCauses change = new LossCauses(before, after);
         return change.ofTopic().map(cause -> {
             OptionalLong records = records(topic);
-            StringBuilder size = new StringBuilder("the topic has " + Counts.of(records, "record"));
-            change.tightened("retention.ms").ifPresent(ms -> size.append(expired(topic, ms)));
+            StringBuilder size = new StringBuilder("the topic has " + upTo(records) + Counts.of(records, "record"));
+            change.tightened("retention.ms").ifPresent(ms -> size.append(expired(topic, records, ms)));
             change.tightened("retention.bytes")
                     .ifPresent(bytes ->
                             size.append(", and each partition may keep only its newest " + Counts.of(bytes, "byte")));
@@ -73,7 +76,10 @@ final class Losses {
     Loss ofDeletedTopic(String topic) {
         OptionalLong records = records(topic);
         String count = records.isPresent() ? Counts.of(records.getAsLong()) : "an unknown number";
-        return ofTopic(topic, records, Losses::all, "this deletes all its records (" + count + ")");
+        Loss loss =
+                ofTopic(topic, records, Losses::all, "this deletes all its records (" + upTo(records) + count + ")");
+        Optional<String> caution = Optional.of(COMES_BACK).filter(_ -> autoCreatesTopics && !isHarmless(loss));
+        return new Loss(loss.type, topic, records, loss.groups, loss.effects, caution);
     }
 
     /** The cuts are all of this topic. */
@@ -109,6 +115,11 @@ final class Losses {
         return Long.MAX_VALUE;
     }
 
+    /** Transaction markers and compacted records take offsets too. */
+    private static String upTo(OptionalLong records) {
+        return records.orElse(0) > 0 ? "up to " : "";
+    }
+
     private static Loss ofQueue(String groupId, OptionalLong jobs, String effect) {
         return new Loss(Loss.QUEUE, groupId, jobs, List.of(groupId), List.of(effect));
     }
@@ -125,17 +136,22 @@ final class Losses {
         return new Loss(Loss.TOPIC, topic, records, groups, effects);
     }
 
-    private String expired(String topic, long retentionMs) {
+    /** The logs tell only where the first recent record is. Any number of old ones can follow it. */
+    private String expired(String topic, OptionalLong records, long retentionMs) {
         String age = SettingText.shortest("retention.ms", Long.toString(retentionMs));
         String withUnit = age.equals(Long.toString(retentionMs)) ? age + " ms" : age;
-        return partitions(topic)
+        long old = partitions(topic)
                 .flatMap(partitions -> offsets(partitions, Math.max(0, nowMs - retentionMs))
                         .map(kept -> recordsBefore(partitions, kept::get)))
-                .filter(OptionalLong::isPresent)
-                .map(OptionalLong::getAsLong)
-                .map(count -> ", and " + Counts.of(count) + " of them " + (count == 1 ? "is" : "are") + " older than "
-                        + withUnit)
-                .orElse("");
+                .orElse(OptionalLong.empty())
+                .orElse(0);
+        if (old > 0 && old >= records.orElse(Long.MAX_VALUE)) {
+            return ", and all of them are older than " + withUnit;
+        }
+        String some = old == 0
+                ? "some may be"
+                : "at least " + Counts.of(old) + " of its offsets " + (old == 1 ? "is" : "are");
+        return ", and all of them expire within " + withUnit + "; " + some + " that old already";
     }
 
     private OptionalLong recordsBefore(List<TopicPartition> partitions, ToLongFunction<TopicPartition> newStart) {

@@ -38,7 +38,7 @@ record AclCopy(boolean hasAcls, boolean hasGroups, TargetCluster cluster) {
         if (!hasAcls) {
             throw BrokerException.ofElement(
                     ErrorCode.SECURITY_DISABLED,
-                    "ACLs cannot be copied, because this broker has authorization=off; start it with authorization=acl, or leave out --acls");
+                    "ACLs cannot be copied, because this broker has authorization=off; start it with authorization=acl, or run mini-kafka mirror create without --acls");
         }
     }
 

@@ -224,8 +224,9 @@ final class CopyRules {
         long offset = batches.getLong(at + RecordBatch.BASE_OFFSET_AT);
         byte magic = batches.get(at + RecordBatch.MAGIC_AT);
         if (magic == 0 || magic == 1) {
-            throw new StopException("the source has the message format " + magic + " of Kafka before 0.11 at offset "
-                    + offset + "; allowed: 2. Delete mirror and topic here, and create a mirror with a later --since");
+            throw new StopException(
+                    "the source has the message format " + magic + " of Kafka before 0.11 at offset " + offset
+                            + "; allowed: 2. Delete mirror and topic here, and run mini-kafka mirror create with a later --since");
         }
         RecordBatch batch = RecordBatch.at(batches, at);
         if (!batch.isCrcValid()) {

@@ -44,7 +44,7 @@ final class HiddenTopics {
     private static final String NO_TOPICS = "none";
 
     private static final String WITHOUT_PROOF =
-            "compare the lists of topics and promote with --force, or use a mirror whose --topics names each topic";
+            "compare the lists of topics and promote with --force, or run mini-kafka mirror create so that --topics names each topic";
 
     /** Beyond this number of alternatives, a group is treated as if it matched anything. */
     private static final int MAX_ALTERNATIVES = 1_000;
@@ -136,7 +136,7 @@ final class HiddenTopics {
             problems.obstacle(
                     "topics may be missing, because the source hides those that the mirror's user may not describe",
                     "allow it READ and DESCRIBE_CONFIGS on " + topics + " there and remove any ACL that denies them,"
-                            + " or use a mirror with narrower --topics");
+                            + " or run mini-kafka mirror create with narrower --topics");
         }
     }
 

@@ -242,7 +242,7 @@ record OffsetCopy(
                 .findFirst()
                 .ifPresent(log -> problems.obstacle(
                         "group " + id + " has not read the records of " + log.partition()
-                                + " that --since has left out",
+                                + " that mini-kafka mirror create --since has left out",
                         "let it read up to offset " + log.startOffset() + " at the source, or delete it there"));
         List<TopicPartition> unread = read.stream()
                 .filter(log ->

@@ -93,7 +93,8 @@ final class Round {
                 && topic.partitions().stream()
                         .anyMatch(one -> logs.containsKey(one) && logs.get(one).startsLater())) {
             problems.obstacle(
-                    "topic " + topic.name() + " is compacted, and lacks the keys that were last written before --since",
+                    "topic " + topic.name()
+                            + " is compacted, and lacks the keys that were last written before the time of mini-kafka mirror create --since",
                     "delete it here to have it copied whole");
         }
         return CompletableFuture.completedFuture(null);

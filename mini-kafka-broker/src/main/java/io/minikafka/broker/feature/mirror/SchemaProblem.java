@@ -4,7 +4,7 @@ package io.minikafka.broker.feature.mirror;
 public record SchemaProblem(Kind kind, String text) {
     private static final String CLASH_REMEDY =
             "if no record here needs it, delete it permanently here to have it copied;"
-                    + " an id that it has used for another schema then needs schemas import --force";
+                    + " an id that it has used for another schema then needs mini-kafka schemas import --force";
 
     /** Only a warning lets a promotion go on. A clash is a subject that has other versions here. */
     public enum Kind {

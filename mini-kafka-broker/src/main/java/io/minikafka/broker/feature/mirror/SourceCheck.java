@@ -89,7 +89,7 @@ record SourceCheck(String clusterId, List<String> topics, List<String> skipped, 
             if (ends.get(partition).offset() != 0) {
                 problems.obstacle(
                         "the schemas in the source's registry are not copied",
-                        "copy them with a further mirror of this source that has --schemas-from URL --topics none");
+                        "copy them with a further mirror of this source (mini-kafka mirror create --schemas-from URL --topics none)");
             }
         });
     }
@@ -180,7 +180,7 @@ record SourceCheck(String clusterId, List<String> topics, List<String> skipped, 
                 .toList();
         if (mirror.sinceMs >= 0 && !compacted.isEmpty()) {
             problems.warnings.add(
-                    "--since does not apply to compacted topics, whose old records are still their state: "
+                    "mini-kafka mirror create --since does not apply to compacted topics, whose old records are still their state: "
                             + ShortLists.some(compacted));
         }
     }

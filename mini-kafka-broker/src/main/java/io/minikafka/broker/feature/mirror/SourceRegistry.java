@@ -146,7 +146,8 @@ final class SourceRegistry {
             throw failure(
                     path,
                     e.getMessage() + "; to trust its certificate, set " + PREFIX
-                            + "ssl.truststore.location in the file of --source-config, or " + PREFIX + TRUSTED
+                            + "ssl.truststore.location in the file of mini-kafka mirror create --source-config, or "
+                            + PREFIX + TRUSTED
                             + " in the source config of a request");
         } catch (IOException | IllegalArgumentException e) {
             throw failure(path, e + "; check the address, and whether it begins with http or https");

@@ -284,7 +284,7 @@ record TopicCopy(TargetCluster cluster, Topics topics, TopicChanges changes, Top
                 .findFirst()
                 .map(
                         other -> "mirror " + other.name()
-                                + " has been promoted, so keep the topic, and create this mirror with --topics that leave it out")
+                                + " has been promoted, so keep the topic, and run mini-kafka mirror create with --topics that leave it out")
                 .orElse("if nobody needs the topic here, delete it to have it copied");
     }
 

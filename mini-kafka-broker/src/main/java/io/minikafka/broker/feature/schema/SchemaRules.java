@@ -248,7 +248,7 @@ final class SchemaRules {
                 && state.mayHaveMeantAnother(id, offered.stored().hash())) {
             throw notPermitted("id " + id
                     + " meant another schema until that was deleted permanently, so records that still have the id would be misread;"
-                    + " if there are none, import it with force (schemas import --force)");
+                    + " if there are none, import it with force (mini-kafka schemas import --force)");
         }
         Optional<Version> known = request.version.isPresent()
                 ? state.version(subject, request.version.getAsInt())

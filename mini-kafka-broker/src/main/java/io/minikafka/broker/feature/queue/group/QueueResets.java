@@ -69,7 +69,7 @@ final class QueueResets {
                 : " has a new leader or coordinator, which has not yet compared the queue with its log. Purge again"
                         + " after a worker has asked for jobs of this topic.";
         return reason + " If no job may run, stop the workers and drop all records, including dead ones, with"
-                + " queues reset GROUP --topic " + end.partition().topic() + " --to latest";
+                + " mini-kafka queues reset GROUP --topic " + end.partition().topic() + " --to latest";
     }
 
     /** The start is the first offset that stays. Workers may have finished later records, which must not be delivered again. */
