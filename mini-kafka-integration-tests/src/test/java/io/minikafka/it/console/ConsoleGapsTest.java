@@ -115,7 +115,7 @@ final class ConsoleGapsTest extends ConsoleTestBase {
 
         assertThat(browser.download(SUBMIT, folder).lines().skip(1))
                 .satisfiesExactly(
-                        line -> assertThat(line).isEqualTo("0,0," + Instant.ofEpochMilli(now) + ",,\"new\","),
+                        line -> assertThat(line).isEqualTo("0,0," + Instant.ofEpochMilli(now) + ",,\"new\",\"\""),
                         line -> assertThat(line).contains("behind"));
         browser.clickText("dialog footer", "Close");
         browser.click("#count");
@@ -165,11 +165,11 @@ final class ConsoleGapsTest extends ConsoleTestBase {
         rpc.createWith("growing", List.of("a"));
         open("topics/growing");
         browser.click("#delete-topic");
-        browser.awaitText("#dangers", "(1)");
+        browser.awaitText("#dangers", "(up to 1)");
         rpc.produce("growing", 0, "[{'value':'b'}]");
 
         browser.type("dialog [name=confirm]", "growing" + Keys.ENTER);
-        browser.awaitText("#dangers", "(2)");
+        browser.awaitText("#dangers", "(up to 2)");
         rpc.produce("growing", 0, "[{'value':'c'}]");
         browser.click("#dangers [name=force]");
         browser.click(SUBMIT);
@@ -196,7 +196,7 @@ final class ConsoleGapsTest extends ConsoleTestBase {
         rpc.createWith("reborn", List.of("a", "b"));
         open("topics/reborn");
         browser.click("#delete-topic");
-        browser.awaitText("#dangers", "(2)");
+        browser.awaitText("#dangers", "(up to 2)");
         rpc.call("deleteTopics", "{'topics':['reborn']}");
         rpc.createWith("reborn", List.of("a", "b", "c"));
 

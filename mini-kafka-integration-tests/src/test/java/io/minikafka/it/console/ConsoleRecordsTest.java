@@ -184,7 +184,7 @@ final class ConsoleRecordsTest extends ConsoleTestBase {
         Stream.concat(marked.stream().map(text -> "'" + text), plain.stream())
                 .forEach(text -> assertThat(file)
                         .contains("Z" + separator.repeat(3) + '"' + text.replace("\"", "\"\"") + '"' + separator
-                                + "\r\n"));
+                                + "\"\"\r\n"));
     }
 
     @ParameterizedTest
@@ -202,7 +202,7 @@ final class ConsoleRecordsTest extends ConsoleTestBase {
                 .contains(Stream.of(
                                 "Z||32.50|-1|1e5|true||\"'1e5\"|\"'01067\"|\"42\"|\"'1234567890123456\"|",
                                 "\n0|1|",
-                                "|-2.5|\r\n")
+                                "|-2.5|\"\"\r\n")
                         .map(cells -> cells.replace(".", decimal).replace("|", separator))
                         .toList());
     }

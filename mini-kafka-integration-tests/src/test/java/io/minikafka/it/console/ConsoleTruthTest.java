@@ -34,6 +34,11 @@ final class ConsoleTruthTest extends ConsoleTestBase {
                 Map.of("partitions", List.of(Map.of("topic", topic, "records", List.of(Map.of("value", value))))));
     }
 
+    /** A search that still runs says "2 of 2 records". */
+    private void awaitTwoRecords() {
+        browser.await().until(d -> browser.textOf(STATUS).startsWith("2 records"));
+    }
+
     @Test
     void showCountDownloadAndFollowAllReportWhatTheyCouldNotTest() throws IOException {
         rpc.createWith("deep", List.of("{\"a\":2}", TOO_DEEP));
@@ -71,7 +76,7 @@ final class ConsoleTruthTest extends ConsoleTestBase {
         String topic = "leaving-" + view;
         rpc.createWith(topic, List.of("x0", "x1"));
         open("topics/" + topic + (view.equals("search") ? "?search=x" : "?from=earliest"));
-        browser.awaitText(STATUS, "2 records");
+        awaitTwoRecords();
         if (view.equals("paused")) {
             browser.click("#follow");
             browser.awaitText(STATUS, "2 records came");
@@ -95,7 +100,7 @@ final class ConsoleTruthTest extends ConsoleTestBase {
         rpc.createWith(topic, List.of("x shown"));
         String producer = rpc.produceInTransaction(topic, topic, "x open");
         open("topics/" + topic + "?search=" + search);
-        browser.awaitText(STATUS, "2 records");
+        awaitTwoRecords();
         rpc.call("endTxn", "{" + producer + ",'committed':true}");
         produce(topic, "x between");
 

@@ -166,7 +166,7 @@ final class Dialogs {
                         .write(3)
                         .visit("topics/@")
                         .click("#delete-topic")
-                        .see("#dangers", "(3)")
+                        .see("#dangers", "(up to 3)")
                         .type("confirm", "@"),
                 s -> assertThat(s.exists("metadata", TOPIC)).isFalse(),
                 interfere,
