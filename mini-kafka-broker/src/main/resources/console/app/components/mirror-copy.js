@@ -35,7 +35,8 @@ export function copyPanels() {
             ofOffsets.hidden = topics.length === 0;
             offsets.update(topics);
             setText(aboutOffsets, `The offsets at the ${isPromoted ? 'promotion' : 'last contact'}, summed over the partitions.`
-                + (isPromoted ? '' : ` The command mini-kafka mirror verify ${name} compares the records.`) + part(topics.length, topicCount));
+                + (isPromoted ? ' End here can be higher: a promotion writes markers that end transactions and reset producers.'
+                    : ` The command mini-kafka mirror verify ${name} compares the records.`) + part(topics.length, topicCount));
             ofGroups.hidden = !mirror || isPromoted;
             groups.root.hidden = groupCount < 0;
             groups.update(listed);

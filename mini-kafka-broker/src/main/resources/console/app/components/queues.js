@@ -8,8 +8,8 @@ import { table } from './table.js';
 /**
  * What the pages about queues share. A queue is a share group, as `describeQueues` returns it.
  *
- * @typedef {'lag' | 'ready' | 'held' | 'waitingBackoff' | 'waitingDelay' | 'waitingKey' | 'dead' | 'deadLettered' | 'dropped'
- *   | 'expired' | 'unreadableDelays' | 'processed'} Count
+ * @typedef {'lag' | 'ready' | 'held' | 'waitingBackoff' | 'waitingDelay' | 'waitingKey' | 'waitingTransaction' | 'dead'
+ *   | 'deadLettered' | 'dropped' | 'expired' | 'unreadableDelays' | 'processed'} Count
  * @typedef {Record<Count, number> & {topic: string, partition: number, startOffset: number, endOffset: number, lagUnknown?: boolean,
  *   nextOffset?: number, markers?: number, oldestMs: number | null, limits: {setting: string, offset: number | null}[],
  *   deadLetterError: string | null}} QueuePartition
@@ -19,14 +19,14 @@ import { table } from './table.js';
  */
 
 /** @type {Count[]} */
-export const WAITING = ['waitingBackoff', 'waitingDelay', 'waitingKey'];
+export const WAITING = ['waitingBackoff', 'waitingDelay', 'waitingKey', 'waitingTransaction'];
 
 /**
  * @param {QueuePartition[]} partitions
  * @param {...Count} counts
  */
 export function total(partitions, ...counts) {
-    return partitions.reduce((sum, p) => counts.reduce((more, name) => more + p[name], sum), 0);
+    return partitions.reduce((sum, p) => counts.reduce((more, name) => more + (p[name] ?? 0), sum), 0); // an older coordinator lacks some
 }
 
 /** @param {QueuePartition[]} partitions */
@@ -39,7 +39,14 @@ export function isLagUnknown(partitions) {
  * @param {...Count} counts
  */
 export function totalText(partitions, ...counts) {
-    return counts.includes('ready') && isLagUnknown(partitions) ? 'unknown' : count(total(partitions, ...counts));
+    if (counts.includes('ready') && isLagUnknown(partitions)) return 'unknown';
+    const isUpperLimit = counts.includes('waitingTransaction') && total(partitions, 'waitingTransaction') > 0;
+    return `${isUpperLimit ? '≤ ' : ''}${count(total(partitions, ...counts))}`;
+}
+
+/** @param {QueuePartition} p whether its next jobs are behind an open transaction */
+export function isBlocked(p) {
+    return p.ready === 0 && p.waitingTransaction > 0;
 }
 
 /** @param {Queue} queue the names of the topics that it reads */
@@ -68,7 +75,8 @@ export function waitingLetters(queue) {
  */
 export function queueBadge(badge, { state, partitions }) {
     const [text, kind] = partitions.some((p) => p.deadLetterError !== null) ? ['dead letters fail', 'bad']
-        : partitions.some((p) => p.limits.length > 0) ? ['at a limit', 'warn']
+        : partitions.some((p) => p.limits.some(({ setting }) => setting !== 'share.isolation.level')) ? ['at a limit', 'warn']
+        : partitions.some(isBlocked) ? ['waits for a transaction', 'warn']
         : state === 'stable' ? [state, 'good']
         : ['no members', 'plain']; // Kafka's "empty" would seem to be about its records
     setText(badge, text);

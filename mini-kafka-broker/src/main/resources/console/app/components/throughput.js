@@ -23,9 +23,10 @@ const SPANS = new Map([[1, '1 hour'], [6, '6 hours'], [24, '24 hours']]);
  */
 export function throughputPanel(of, signal) {
     let hours = 1;
+    const read = of.groupId === undefined ? 'Fetched' : 'Processed';
     const records = chart({
-        label: 'Records written and read per second',
-        series: [{ name: 'Written', colour: '--series-1' }, { name: of.groupId === undefined ? 'Read' : 'Processed', colour: '--series-3' }],
+        label: `Records written and ${read.toLowerCase()} per second`,
+        series: [{ name: 'Written', colour: '--series-1' }, { name: read, colour: '--series-3' }],
         format: (value) => `${value < 10 ? Number(value.toFixed(2)) : short(value)}/s`,
         least: 1,
         signal,

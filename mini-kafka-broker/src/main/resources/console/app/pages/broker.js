@@ -54,7 +54,7 @@ export function brokerPage({ root, query, signal, title }) {
     });
     const settings = settingsPanel('Settings', () => describeConfigs);
     const connectionsPanel = panel('Connections', { calls: () => describe, id: 'connections' }, connections.root);
-    const stopped = h('p', { id: 'stopped', hidden: true }, `Broker ${broker} is not running.`);
+    const stopped = h('p', { id: 'stopped', hidden: true });
     const shown = h('div', { class: 'page' },
         h('div', { class: 'figures' }, up.root, version.root, cluster.root, data.root, java.root),
         connectionsPanel.root,
@@ -65,9 +65,11 @@ export function brokerPage({ root, query, signal, title }) {
     let answering = Number(broker ?? -1);
     onSamples(signal, ({ cluster }) => {
         const isStopped = cluster?.brokers.some((b) => String(b.id) === broker && ['fenced', 'unreachable'].includes(b.state)) ?? false;
-        stopped.hidden = !isStopped;
-        shown.hidden = isStopped;
         const ids = cluster?.brokers.map((b) => b.id) ?? [];
+        const isUnknown = broker !== undefined && ids.length > 0 && !ids.includes(Number(broker));
+        setText(stopped, isUnknown ? `The cluster has no broker ${broker}. Choose one above.` : `Broker ${broker} is not running.`);
+        shown.hidden = isStopped || isUnknown;
+        stopped.hidden = !shown.hidden;
         const state = `${ids}; ${answering}`;
         if (others.dataset.state === state) return; // or the focus would be lost
         others.dataset.state = state;

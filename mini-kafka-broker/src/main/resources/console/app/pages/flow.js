@@ -20,6 +20,7 @@ import { lagOf, nameOf, originOf, rate, showVerdict } from './flow/text.js';
 
 /** For each column of the map. */
 const STEP = 20;
+const RATES = "Rates count records that were written, committed by a group, or finished by a queue's workers, over the last 30 to 60 seconds.";
 
 /** @type {import('../router.js').Page} */
 export function flowPage({ root, query, signal, title }) {
@@ -72,8 +73,8 @@ function flowPanels(params, firstFilter, addressOf, signal) {
         const left = Object.entries(hidden).filter(([, n]) => n > 0).map(([what, n]) => counted(n, what.slice(0, -1)));
         map.update(bands);
         more.hidden = left.length === 0;
-        setText(note, left.length > 0 ? `What needs attention comes first, and the busiest fill the rest. Not on the map: ${left.join(', ')}.`
-            : bands.length > 0 ? 'Rates are records, averaged over the last minute.'
+        setText(note, left.length > 0 ? `What needs attention comes first, and the busiest fill the rest. Not on the map: ${left.join(', ')}. ${RATES}`
+            : bands.length > 0 ? RATES
             : flow.topics.length > 0 ? 'Nothing matches the filter.' : 'There are no topics that you may see.');
         rows.update([
             ...found.writers.map((link) => ({ ...link, role: 'writes' })),

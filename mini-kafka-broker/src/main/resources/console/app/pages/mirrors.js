@@ -135,7 +135,7 @@ function promoteDialog(name, wouldMiss, done) {
         fields: [
             h('p', {}, 'Stop the producers and consumers at the source first. When nothing would stay behind, the copying ends for good, '
                 + 'and the topics can be written here.'),
-            h('label', { class: 'check' }, force, 'Do not wait for the source: what is not copied yet will be missing'),
+            h('label', { class: 'check' }, force, 'Force the promotion (--force): do not wait for the source. What is not copied yet will be missing'),
             left,
         ],
         submit: 'Promote',

@@ -43,8 +43,8 @@ export function overviewPage({ root, signal, title }) {
 
     const perS = (/** @type {number} */ n) => `${short(n)}/s`;
     const records = chart({
-        label: 'Records written and read by groups each second',
-        series: [{ name: 'written', colour: '--series-1' }, { name: 'read by groups', colour: '--series-2' }],
+        label: 'Records written and committed by groups each second',
+        series: [{ name: 'written', colour: '--series-1' }, { name: 'committed by groups', colour: '--series-2' }],
         format: perS,
         least: 10,
         signal,

@@ -4,6 +4,7 @@ import { formDialog } from '../components/form-dialog.js';
 import { groupName } from '../components/groups.js';
 import { notify } from '../components/notices.js';
 import { heading, panel } from '../components/panel.js';
+import { isBlocked } from '../components/queues.js';
 import { table } from '../components/table.js';
 import { isInternal } from '../components/topics.js';
 import { fill, h, setLabel, setText } from '../dom.js';
@@ -11,7 +12,7 @@ import { clock, count, counted, duration } from '../format.js';
 import { offer } from '../permissions.js';
 import { poll } from '../poll.js';
 import { link } from '../router.js';
-import { onSamples, waitsForTransaction } from '../samples.js';
+import { onSamples, samples, waitsForTransaction } from '../samples.js';
 
 /**
  * The transactions of producers: which are open, for how long, and who waits for them.
@@ -29,8 +30,6 @@ export function transactionsPage({ root, signal, title }) {
     let described = new Map();
     /** @type {Listed[]} */
     let listed = [];
-    /** @type {import('../samples.js').Group[]} */
-    let groups = [];
     const partitionsOf = (/** @type {Listed} */ t) => described.get(t.transactionalId)?.partitions ?? [];
     const transactions = table({
         caption: 'Transactional ids',
@@ -42,7 +41,7 @@ export function transactionsPage({ root, signal, title }) {
             },
             { title: 'Open for', numeric: true, text: (t) => isOpen(t) ? duration(ageOf(t)) : '–', sort: ageOf },
             { title: 'Partitions', create: () => h('span', {}), update: (cell, t) => partitionLinks(cell, partitionsOf(t)) },
-            { title: 'Who waits', text: (t) => waiting(groups, partitionsOf(t)) },
+            { title: 'Who waits', text: (t) => waiting(partitionsOf(t)) },
             {
                 title: '', create: (t) => offer(h('button', {
                     type: 'button', class: 'quiet', 'aria-label': `Abort the transaction of ${t.transactionalId}`,
@@ -81,10 +80,7 @@ export function transactionsPage({ root, signal, title }) {
         all.works();
         show();
     }, { everyMs: 1000, signal, onError: all.fail });
-    onSamples(signal, (s) => {
-        groups = s.groups;
-        show();
-    });
+    onSamples(signal, show);
 
     function show() {
         const wanted = filter.value.trim().toLowerCase();
@@ -131,16 +127,17 @@ function partitionLinks(cell, partitions) {
 }
 
 /**
- * The groups that have read up to an open transaction.
+ * The groups and queues that have read up to an open transaction.
  *
- * @param {import('../samples.js').Group[]} groups
  * @param {Partition[]} partitions
  */
-function waiting(groups, partitions) {
-    const names = groups
-        .filter((g) => g.partitions.some((p) => waitsForTransaction(p)
-            && partitions.some((own) => own.topic === p.topic && own.partition === p.partition)))
-        .map((g) => groupName(g.groupId));
+function waiting(partitions) {
+    const { groups = [], queues = [] } = samples.last ?? {};
+    const isOwn = (/** @type {Partition} */ p) => partitions.some((own) => own.topic === p.topic && own.partition === p.partition);
+    const names = [
+        ...groups.filter((g) => g.partitions.filter(waitsForTransaction).some(isOwn)),
+        ...queues.filter((q) => q.partitions.filter(isBlocked).some(isOwn)),
+    ].map((g) => groupName(g.groupId));
     return names.length > MOST_NAMED ? `${names.slice(0, MOST_NAMED).join(', ')} and ${names.length - MOST_NAMED} more` : names.join(', ') || '–';
 }
 

@@ -1,6 +1,6 @@
 package io.minikafka.common;
 
-/** What a share group counts for each partition. The first six are unfinished records; the others only grow. */
+/** What a share group counts for each partition. The first seven are unfinished records; the others only grow. */
 public enum QueueCount {
     /** Records that a worker can get now. */
     READY("ready"),
@@ -12,6 +12,8 @@ public enum QueueCount {
     WAITING_DELAY("waitingDelay"),
     /** Records that wait for an earlier record of their key. */
     WAITING_KEY("waitingKey"),
+    /** The offsets from the start of an open transaction on, including those of markers and aborted records. */
+    WAITING_TRANSACTION("waitingTransaction"),
     /** Dead records that are not in the dead-letter topic yet. */
     DEAD("dead"),
     /** Dead records that were copied to the dead-letter topic. */

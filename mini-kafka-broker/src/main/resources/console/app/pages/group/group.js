@@ -37,7 +37,7 @@ export function groupPage({ root, path, signal, title }) {
     const owners = board();
     const history = historyOf();
     const streams = streamsPanels(groupId, () => describe);
-    const verdict = verdictPanel(groupId, () => describe, (record) => group && resetDialog(group, reload, record));
+    const verdict = verdictPanel(groupId, () => describe, reset);
     const lagChart = chart({
         label: `Records that ${name} has not committed yet`,
         series: [{ name: 'records behind', colour: '--series-1' }],
@@ -46,10 +46,12 @@ export function groupPage({ root, path, signal, title }) {
         signal,
     });
     const actions = h('span', { class: 'row-actions', hidden: true },
-        offer(h('button', { type: 'button', id: 'reset', onclick: () => group && resetDialog(group, reload) }, 'Reset offsets'), 'READ', 'group', groupId),
+        offer(h('button', { type: 'button', id: 'reset', onclick: () => reset() }, 'Reset offsets'), 'READ', 'group', groupId),
         offer(h('button', { type: 'button', id: 'delete-group', onclick: deleteGroup }, 'Delete'), 'DELETE', 'group', groupId));
     /** @type {import('../../samples.js').Group | null} */
     let group = null;
+    /** @type {(members: number) => void} */
+    let tellDialog = () => {};
     /** @type {Map<string, string>} */
     let names = new Map();
     const partitionsTable = (/** @type {string[]} */ without) => table({
@@ -98,6 +100,11 @@ export function groupPage({ root, path, signal, title }) {
         if (s.queues.some((q) => q.groupId === groupId)) location.replace(link(['queues', groupId]));
     });
 
+    /** @param {import('./reset.js').Skipped} [skipped] */
+    function reset(skipped) {
+        if (group) tellDialog = resetDialog(group, reload, skipped);
+    }
+
     function reload() {
         again();
         refresh();
@@ -118,6 +125,7 @@ export function groupPage({ root, path, signal, title }) {
         setText(epoch.note, 'goes up with each change');
         verdictBadge(pace, g.verdict);
         verdict.update(g.verdict);
+        tellDialog(g.members.length);
         streams.update(g, names);
         ownersPanel.root.hidden = !!g.streams; // its tasks show the assignment
         if (!g.streams) owners.update(g);

@@ -7,7 +7,7 @@ import { groupName } from '../../components/groups.js';
 import { notify } from '../../components/notices.js';
 import { table } from '../../components/table.js';
 import { timeField } from '../../components/time-field.js';
-import { fill, h } from '../../dom.js';
+import { fill, h, setText } from '../../dom.js';
 import { count, counted } from '../../format.js';
 
 /** @typedef {{topic: string, partition: number, offset: number}} Skipped a record that the group is to skip */
@@ -18,7 +18,8 @@ import { count, counted } from '../../format.js';
  *
  * @param {import('../../samples.js').Group} group
  * @param {() => void} done
- * @param {Skipped} [skipped] fills in the fields, and shows the preview
+ * @param {Skipped} [skipped] replaces the fields. It is skipped only from the offset that `group` has
+ * @returns {(members: number) => void} takes the number of members that the group has now
  */
 export function resetDialog(group, done, skipped) {
     const topics = [...new Set(group.partitions.map((p) => p.topic))];
@@ -50,24 +51,22 @@ export function resetDialog(group, done, skipped) {
     /** @type {import('../../api.js').Call | null} what applying calls, once it was previewed */
     let planned = null;
     let changes = 0;
+    let members = -1;
+    const aboutMembers = h('p', { class: 'hint' });
+    const aboutSkip = skipped && h('p', {}, `The group will never process the record at offset ${skipped.offset} of ${skipped.topic}-${skipped.partition}. `
+        + 'Its other partitions keep their offsets.');
 
     const fields = h('div', { class: 'stack', oninput: outdated },
-        skipped && h('p', {}, `The group will never process the record at offset ${skipped.offset} of ${skipped.topic}-${skipped.partition}. `
-            + 'Its other partitions keep their offsets.'),
-        group.members.length > 0 && h('p', { class: 'hint' },
-            `The group has ${counted(group.members.length, 'member')}. They have to have left: stop them first.`),
-        group.streams && h('p', { class: 'hint' }, 'A streams application keeps its state, so records that it reads again count twice.'),
-        field('Of', topic),
-        partitionField,
-        field('To', to),
-        at.root,
-        numberField,
+        aboutSkip,
+        aboutMembers,
+        group.streams && !skipped && h('p', { class: 'hint' }, 'A streams application keeps its state, so records that it reads again count twice.'),
+        !skipped && [field('Of', topic), partitionField, field('To', to), at.root, numberField],
         failure,
         preview.root);
     const { dialog, update } = formDialog({
-        title: `Reset offsets of ${groupName(group.groupId)}`,
+        title: `${skipped ? 'Skip a record' : 'Reset offsets'} of ${groupName(group.groupId)}`,
         fields,
-        submit: 'Reset',
+        submit: skipped ? 'Skip' : 'Reset',
         danger: true,
         ready: () => planned !== null,
         calls: () => planned ?? request(true),
@@ -78,9 +77,28 @@ export function resetDialog(group, done, skipped) {
     apply.before(look); // Enter presses the first one
     showFields();
     showPartitions();
-    if (skipped) {
-        partition.value = String(skipped.partition);
-        if (group.members.length === 0) previewed();
+    if (skipped) partition.value = String(skipped.partition);
+    showMembers(group.members.length);
+    return showMembers;
+
+    /** @param {number} now */
+    function showMembers(now) {
+        if (now === members || !dialog.open) return;
+        members = now;
+        aboutMembers.hidden = now === 0;
+        setText(aboutMembers, `The group has ${counted(now, 'member')}. Stop its consumers first.`);
+        if (now === 0 && skipped) previewed();
+        else if (now === 0) fill(failure);
+    }
+
+    /** @param {{topic: string, partition: number, oldOffset: number}} now */
+    function requireUnmoved(now) {
+        const before = group.partitions.find((p) => p.topic === now.topic && p.partition === now.partition)?.committedOffset ?? -1;
+        aboutSkip.hidden = now.oldOffset !== before;
+        if (!aboutSkip.hidden) return;
+        const [from, until] = [before, now.oldOffset].map((offset) => offset < 0 ? 'none' : count(offset));
+        throw new Error(`The group has moved from offset ${from} to ${until} in ${now.topic}-${now.partition}, so nothing is skipped. `
+            + 'Close this dialog, and look at its verdict again.');
     }
 
     function showPartitions() {
@@ -126,6 +144,7 @@ export function resetDialog(group, done, skipped) {
             const { topics: known } = await call('metadata', { topics });
             const { partitions } = await call(method, params);
             if (began !== changes) return; // the response belongs to an older choice
+            if (skipped && !partitions[0].error) requireUnmoved(partitions[0]);
             preview.update(partitions);
             const moved = partitions.filter((p) => !p.error);
             if (moved.length === 0) {

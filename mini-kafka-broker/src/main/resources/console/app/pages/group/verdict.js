@@ -29,14 +29,7 @@ export function verdictPanel(groupId, calls, skip) {
                 title: 'First unread',
                 create: (p) => p.offset === undefined ? h('span', {}, '–') : openedRecordLink(p),
             },
-            {
-                // Without a commit, the consumer may have begun at the end, and would go back.
-                title: '',
-                create: (p) => ['stalled', 'not_moving'].includes(p.code) && p.offset !== undefined && offer(h('button', {
-                    type: 'button', 'aria-label': `Skip this record: offset ${p.offset} of ${p.topic}-${p.partition}`,
-                    onclick: () => skip(p),
-                }, 'Skip this record'), 'READ', 'group', groupId),
-            },
+            { title: '', create: remedy },
         ],
         key: (p) => `${p.code}/${p.topic}-${p.partition}/${p.offset}`,
         empty: 'No partition needs attention.',
@@ -46,6 +39,17 @@ export function verdictPanel(groupId, calls, skip) {
         h('div', { class: 'reads' }, h('p', {}, badge, ' ', detail), rates, advice), problems.root);
     root.hidden = true;
 
+    /** @param {import('../../components/verdict.js').Problem} problem */
+    function remedy({ code, topic, partition, offset }) {
+        if (code === 'blocked') return h('a', { href: link(['transactions']) }, 'Show the transactions');
+        if (code === 'expiring') return h('a', { href: link(['topics', topic, 'settings']) }, 'Show the retention');
+        // Without a commit, the consumer may have begun at the end, and would go back.
+        return ['stalled', 'not_moving'].includes(code) && offset !== undefined && offer(h('button', {
+            type: 'button', 'aria-label': `Skip this record: offset ${offset} of ${topic}-${partition}`,
+            onclick: () => skip({ topic, partition, offset }),
+        }, 'Skip this record'), 'READ', 'group', groupId);
+    }
+
     /** @param {import('../../components/verdict.js').Verdict | undefined} verdict */
     function update(verdict) {
         root.hidden = !verdict;
@@ -53,7 +57,7 @@ export function verdictPanel(groupId, calls, skip) {
         verdictBadge(badge, verdict);
         setText(detail, verdict.detail);
         rates.hidden = verdict.readPerMinute === undefined;
-        setText(rates, `Read ${count(verdict.readPerMinute ?? 0)}/min, written ${count(verdict.writtenPerMinute ?? 0)}/min`);
+        setText(rates, `Committed ${count(verdict.readPerMinute ?? 0)}/min, written ${count(verdict.writtenPerMinute ?? 0)}/min`);
         advice.hidden = !verdict.advice;
         setText(advice, `What to do: ${verdict.advice ?? 'nothing'}.`);
         problems.root.hidden = verdict.problems.length === 0;

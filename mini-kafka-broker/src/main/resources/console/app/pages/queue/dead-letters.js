@@ -73,8 +73,9 @@ export function deadLetters(groupId, maySettle, signal) {
     let whenEmpty = '';
     const all = h('a', { class: 'button quiet', hidden: true }, 'All of them');
     const redrive = h('button', { type: 'button', id: 'redrive', hidden: true, onclick: () => settleDialog(groupId, 'Redrive', null) }, 'Redrive');
+    const aboutSettled = h('p', { class: 'note' });
     const uncounted = h('p', { class: 'note' });
-    const box = panel('Dead letters', { id: 'dead-letters', actions: [offer(redrive, 'READ', 'group', `${groupId}.redrive`), all], calls: () => calls }, bar, letters.root, note, uncounted);
+    const box = panel('Dead letters', { id: 'dead-letters', actions: [offer(redrive, 'READ', 'group', `${groupId}.redrive`), all], calls: () => calls }, bar, letters.root, note, aboutSettled, uncounted);
     const again = poll(read, { everyMs: 2000, signal, onError: box.fail });
     onSamples(signal, () => {
         const { isUpperLimit, error } = backlog() ?? {};
@@ -85,6 +86,7 @@ export function deadLetters(groupId, maySettle, signal) {
     function showActions() {
         redrive.hidden = !backlog()?.waiting || !maySettle();
         letters.update(shown);
+        setText(aboutSettled, shown.some((r) => stateOf(r) === 'settled') ? 'Of a settled one, it is not known whether it was retried or discarded.' : '');
     }
 
     async function read() {
@@ -106,9 +108,11 @@ export function deadLetters(groupId, maySettle, signal) {
             if (text !== search.value) return;
             calls = browser.calls;
             letters.root.hidden = own.length === 0;
-            letters.update(shown = own);
-            setText(note, text ? `${browser.hasMore ? 'The newest ' : ''}${own.length} found in ${topic}.` : own.length > 0
-                ? `The newest in ${topic}${older.length > 0 ? ', and the oldest pending ones' : ''}. Of a settled one, it is not known whether it was retried or discarded.`
+            shown = own;
+            showActions();
+            const untested = browser.hasUntested ? ' Some could not be tested.' : '';
+            setText(note, text ? `${browser.hasMore ? 'The newest ' : ''}${own.length} found in ${topic}.${untested}` : own.length > 0
+                ? `The newest in ${topic}${older.length > 0 ? ', and the oldest pending ones' : ''}.`
                 : `This queue has none in ${browser.hasMore ? `the last ${READ} records of ` : ''}${topic}.`);
             if (browser.unreadable.length > 0) throw new Error(`Dead letters are missing, because ${unreadableText(topic, browser.unreadable)}.`);
         }

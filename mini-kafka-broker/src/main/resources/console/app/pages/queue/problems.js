@@ -1,8 +1,9 @@
 // @ts-check
+import { isBlocked } from '../../components/queues.js';
 import { fill, h } from '../../dom.js';
 import { link } from '../../router.js';
 
-/** What holds up a queue: the limits that it has reached, and dead letters that cannot be written. */
+/** What holds up a queue: open transactions, the limits that it has reached, and dead letters that cannot be written. */
 
 const MOST = 10;
 const EFFECTS = new Map([
@@ -31,10 +32,13 @@ export function problemList() {
  * @param {import('../../components/queues.js').QueuePartition} p
  * @returns {HTMLElement[]}
  */
-function problemsOf({ topic, partition, limits, deadLetterError }) {
+function problemsOf(p) {
+    const { topic, partition, deadLetterError } = p;
+    // Only a leader with workers reports this limit.
+    const limits = isBlocked(p) && p.limits.length === 0 ? [{ setting: 'share.isolation.level', offset: null }] : p.limits;
     const name = `${topic}-${partition}`;
     const reached = limits.map(({ setting, offset }) => h('p', { class: 'hint' },
-        h('strong', {}, name), setting === 'share.isolation.level' ? ' waits for an open transaction.'
+        h('strong', {}, name), setting === 'share.isolation.level' ? [' waits for ', h('a', { href: link(['transactions']) }, 'an open transaction'), '.']
             : [' has reached ', h('code', {}, setting), '. ', EFFECTS.get(setting) ?? 'No new record is read.'],
         offset !== null && [' The cause is ', recordLink(topic, partition, offset, `the record at offset ${offset}`), '.']));
     return deadLetterError === null ? reached : [

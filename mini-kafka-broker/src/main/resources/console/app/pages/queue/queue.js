@@ -29,7 +29,10 @@ import { problemList, recordLink } from './problems.js';
 const FIGURES = [
     ['Ready', ['ready'], {}],
     ['Held', ['held'], {}],
-    ['Waiting', WAITING, { waitingBackoff: 'after a failure', waitingDelay: 'delayed', waitingKey: 'behind their key' }],
+    ['Waiting', WAITING, {
+        waitingBackoff: 'after a failure', waitingDelay: 'delayed', waitingKey: 'behind their key',
+        waitingTransaction: 'at most behind an open transaction',
+    }],
     ['Dead letters', null, { dead: 'more not copied yet', dropped: 'dropped' }],
     ['Expired', ['expired'], { expired: 'deleted unfinished' }],
 ];

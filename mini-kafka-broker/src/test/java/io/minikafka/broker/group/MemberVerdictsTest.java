@@ -108,7 +108,28 @@ final class MemberVerdictsTest {
 
         consumer.kill();
 
-        assertThat(consumer.play(3600)).containsExactly("unknown", "idle");
+        assertThat(consumer.play(3600)).containsExactly("not_moving", "idle");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aRecordIsStillNamedAfterItsConsumerWasStoppedAtAnyTime(Client client) {
+        for (int seconds = 0; seconds < 200; seconds += 5) {
+            PlayedConsumer consumer = consumer(client, 10, 0);
+            consumer.hangsIn = 1;
+            for (int waited = 0; !consumer.play(5).contains("not_moving"); waited += 5) {
+                assertThat(waited).isLessThan(120);
+            }
+            consumer.play(seconds);
+
+            consumer.kill();
+
+            assertThat(consumer.play(600)).as("after %d s", seconds).isSubsetOf("not_moving", "stalled");
+            assertThat(consumer.last().problems)
+                    .anyMatch(problem -> problem.partition.partition() == 1 && problem.offset == 0);
+            consumer.reset(1, 1);
+            assertThat(consumer.play(100)).endsWith("idle");
+        }
     }
 
     @Test

@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "flow",
         description = "Shows which clients write to each topic, and which groups, queues and mirrors read it, with"
-                + " their rates in the last minute, their lag and their verdicts.")
+                + " their rates over 30 to 60 seconds, their lag and their verdicts.")
 public final class FlowCommand extends SessionCommand {
     @Parameters(arity = "0..1", paramLabel = "TOPIC", description = "Shows only this topic.")
     private String topic;

@@ -70,7 +70,7 @@ public final class RecordCommands {
                 "groups reset-offsets",
                 groupId,
                 (topic.startsWith("-") ? " --topic=" : " --topic ") + topic + ":" + problem.partition.partition()
-                        + " --to " + (problem.offset + 1));
+                        + " --to " + (problem.offset + 1) + " --forward-only");
     }
 
     /** A name that looks like an option comes last. */

@@ -57,6 +57,9 @@ final class ResetOffsets {
     @ArgGroup(multiplicity = "1")
     private Target target;
 
+    @Option(names = "--forward-only", description = "Changes nothing if an offset would move back.")
+    private boolean isForwardOnly;
+
     /** The user has to set exactly one of these. */
     static final class Target {
         @Option(
@@ -88,6 +91,7 @@ final class ResetOffsets {
             queue = asQueue.apply(session);
             Set<TopicPartition> partitions = chosen.isEmpty() ? all(session) : chosen(session);
             Map<TopicPartition, OffsetReset> plan = plan(session, partitions, spec);
+            plan.forEach(this::checkDirection);
             if (common.json() && consent.isDryRun()) {
                 plan.forEach(this::printJson);
             } else if (!common.json()) {
@@ -108,6 +112,16 @@ final class ResetOffsets {
             }
         }
         return ExitCode.OK;
+    }
+
+    private void checkDirection(TopicPartition partition, OffsetReset reset) {
+        long old = reset.oldOffset().orElse(-1);
+        if (isForwardOnly && reset.newOffset() < old) {
+            throw new CliException(
+                    ExitCode.FAILED,
+                    "the offset of " + partition + " would move back from " + old + " to " + reset.newOffset(),
+                    "the group has already passed that position, so nothing was changed");
+        }
     }
 
     /** A sentence for each topic that deletes what the queue skips. Not every user may see whether it does. */

@@ -20,7 +20,7 @@ public final class VerdictText {
     public static String of(DescribeGroups.Verdict verdict) {
         String rates = verdict.readPerMinute < 0
                 ? ""
-                : "; read " + Amount.count(verdict.readPerMinute) + "/min, written "
+                : "; committed " + Amount.count(verdict.readPerMinute) + "/min, written "
                         + Amount.count(verdict.writtenPerMinute) + "/min";
         return name(verdict.code) + ": " + verdict.detail + rates;
     }

@@ -36,6 +36,9 @@ final class CopyText {
                 + ", summed over the partitions:");
         table.printTo(out);
         printRest(mirror.topicCount - mirror.offsets.size(), out);
+        if (mirror.state == MirrorState.PROMOTED) {
+            out.line("END HERE can be higher: a promotion writes markers that end transactions and reset producers.");
+        }
     }
 
     private static void printGroups(MirrorDescription mirror, Output out) {

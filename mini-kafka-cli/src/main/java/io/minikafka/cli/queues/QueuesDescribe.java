@@ -66,6 +66,11 @@ public final class QueuesDescribe extends SessionCommand {
                         letters -> out.line(
                                 letters.phrase()
                                         + "; mini-kafka queues redrive retries them, queues discard gives them up, and queues dead-letters shows them"));
+        note(
+                out,
+                group,
+                QueueCount.WAITING_TRANSACTION,
+                "at most behind an open transaction; mini-kafka transactions list shows it");
         note(out, group, QueueCount.DROPPED, "died without a dead letter");
         note(out, group, QueueCount.EXPIRED, "expired: deleted before they were finished");
         note(out, group, QueueCount.UNREADABLE_DELAYS, "failed, because the delay header could not be read");

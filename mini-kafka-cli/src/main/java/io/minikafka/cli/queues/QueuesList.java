@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 @Command(name = "list", description = "Lists queues with their workers and unfinished records.")
 public final class QueuesList extends SessionCommand {
     private static final QueueCount[] WAITING = {
-        QueueCount.WAITING_BACKOFF, QueueCount.WAITING_DELAY, QueueCount.WAITING_KEY
+        QueueCount.WAITING_BACKOFF, QueueCount.WAITING_DELAY, QueueCount.WAITING_KEY, QueueCount.WAITING_TRANSACTION
     };
 
     @Option(names = "--names", description = "Prints only the group ids.")

@@ -72,7 +72,7 @@ final class GroupVerdictTest {
             assertThat(metrics).containsOnlyOnce("minikafka_group_verdict{group=\"billing\",verdict=\"stalled\"} 1");
             String show = "consume orders -p 0 --from 1 -n 1";
             assertThat(ask(first, "groups describe billing"))
-                    .contains("verdict: stalled: orders-0 has been at offset 1 for", "read 0/min", show)
+                    .contains("verdict: stalled: orders-0 has been at offset 1 for", "committed 0/min", show)
                     .containsPattern("stalled +orders-1 +1 +20");
             assertThat(ask(first, show)).isEqualTo("poison\n");
             assertThat(ask(first, "groups list --json")).contains("\"verdict\":\"stalled\"");
@@ -224,6 +224,17 @@ final class GroupVerdictTest {
 
             assertThat(rpc(broker, "offsetFetch", "{groupId:'" + groupId + "'}").findValuesAsText("offset"))
                     .containsExactly("1", "2");
+
+            rpc(
+                    broker,
+                    "offsetCommit",
+                    "{groupId:'" + groupId + "',partitions:[{topic:'orders',partition:1,offset:3}]}");
+            String late = printed(described, "--topic orders:1").replace(" --to ", " --yes --to ");
+            assertThat(CliTestBase.runAsIs("", Terminals.NONE, new Interrupts(), late.split(" ", -1))
+                            .err())
+                    .contains("would move back from 3 to 2");
+            assertThat(rpc(broker, "offsetFetch", "{groupId:'" + groupId + "'}").findValuesAsText("offset"))
+                    .containsExactly("1", "3");
         }
     }
 

@@ -93,6 +93,11 @@ final class BusyDeployment {
         return "127.0.0.1:" + port;
     }
 
+    /** Of a broker of the cluster. */
+    String addressOf(int id) {
+        return TestBroker.addressOf(cluster.broker(id));
+    }
+
     /** Stops the broker that serves the console. */
     void stop() {
         if (isCluster()) {

@@ -60,6 +60,7 @@ final class ConsoleMirrorsTest extends ConsoleTestBase {
 
             assertThat(browser.all("#pause, #resume, #promote")).noneMatch(button -> button.isDisplayed());
             browser.awaitText("#copied-offsets", "at the promotion");
+            browser.awaitText("#copied-offsets", "End here can be higher");
             browser.awaitText("#copied-offsets tr[data-key='shop.carts'] [data-title='End here']", "2");
             rpc.produce("shop.carts", 0, "[{'value':'here'}]");
             assertThat(rpc.record("shop.carts", 2).get("value").asText()).isEqualTo("here");

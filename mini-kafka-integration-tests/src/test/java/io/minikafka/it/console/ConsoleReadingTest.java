@@ -48,7 +48,7 @@ final class ConsoleReadingTest extends ConsoleTestBase {
     @Test
     void aRecordHasALinkAndTheWholeWidth() {
         browser.screen(2560, 1200);
-        open("topics/bookings");
+        open("topics/bookings?partition=2");
         browser.click("tr[data-record='2:3'] button.expand");
         assertThat(browser.find(".records").getSize().getWidth()).isGreaterThan(2500);
         browser.script("navigator.clipboard.writeText = async (text) => window.copied = text");

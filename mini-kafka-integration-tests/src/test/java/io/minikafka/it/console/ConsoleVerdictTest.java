@@ -1,6 +1,7 @@
 package io.minikafka.it.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.minikafka.broker.Broker;
 import io.minikafka.broker.clock.TestClock;
@@ -8,11 +9,14 @@ import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.it.TestBroker;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The verdicts of groups in the console. */
 @Timeout(300)
@@ -79,5 +83,73 @@ final class ConsoleVerdictTest {
             assertThat(browser.all("dialog tbody tr")).hasSize(1);
             browser.assertNoComplaints();
         }
+    }
+
+    /** The consumer commits just the record, more than that, or an earlier offset. */
+    @ParameterizedTest
+    @ValueSource(ints = {2, 4, 0})
+    void aSkipIsRefusedIfTheGroupHasMovedSinceItWasOffered(int committed, @TempDir Path folder) throws Exception {
+        TestClock clock = TestClock.ticking();
+        try (Browser browser = CHROMIUM.openTab();
+                Broker broker = TestBroker.start(FileSystem.local(), clock, folder)) {
+            Rpc rpc = new Rpc(broker.address());
+            rpc.createWith("orders", List.of("a", "slow", "b", "c", "d"));
+            Rpc.Member member = rpc.settle("billing", "orders", "worker").get(0);
+            rpc.commit(member, "orders", 0, 1);
+            passTimeUntil("not_moving", clock, rpc);
+            browser.open("http://" + TestBroker.addressOf(broker) + "/#/groups/billing");
+            browser.clickText("#verdict", "Skip this record");
+            browser.awaitText("dialog", "The group has 1 member");
+
+            rpc.commit(member, "orders", 0, committed);
+            rpc.heartbeat("billing", "worker", -1, "orders", "[]");
+
+            browser.awaitText("dialog .error", "has moved from offset 1 to " + committed);
+            assertThat(browser.find("dialog").getText()).doesNotContain("1 member", "will never process");
+            assertThat(browser.find("#apply-reset").isEnabled()).isFalse();
+            assertThat(rpc.committed("billing", "orders", 0)).isEqualTo(committed);
+        }
+    }
+
+    @Test
+    void aBlockedGroupAndQueueLeadToTheirTransaction(@TempDir Path folder) throws Exception {
+        TestClock clock = TestClock.ticking();
+        try (Browser browser = CHROMIUM.openTab();
+                Broker broker = TestBroker.start(FileSystem.local(), clock, folder)) {
+            Rpc rpc = new Rpc(broker.address());
+            rpc.call("createQueue", "{'groupId':'packers','topic':'orders','partitions':1}");
+            rpc.produceInTransaction("till", "orders", "open");
+            rpc.produce("orders", 0, "[{'value':'a'},{'value':'b'}]");
+            rpc.commit(rpc.settle("billing", "orders", "worker").get(0), "orders", 0, 0);
+            passTimeUntil("blocked", clock, rpc);
+            String console = "http://" + TestBroker.addressOf(broker) + "/#/";
+
+            browser.open(console + "queues/packers");
+            browser.awaitText("main .figures", "3 at most behind an open transaction");
+            browser.awaitText("#ready", "0");
+            browser.clickText("#problems", "an open transaction");
+            browser.awaitText("tr[data-key=till] [data-title='Who waits']", "billing, packers");
+
+            browser.visit(console + "groups/billing");
+            browser.clickText("#verdict", "Show the transactions");
+            browser.click("[aria-label='Abort the transaction of till']");
+            browser.click("dialog [type=submit]");
+            browser.awaitText("main", "No open transaction here");
+            browser.open(console + "queues/packers");
+            browser.awaitText("#ready", "2");
+            browser.assertNoComplaints();
+        }
+    }
+
+    private static void passTimeUntil(String verdict, TestClock clock, Rpc rpc) {
+        await().atMost(Duration.ofMinutes(1))
+                .pollInterval(Duration.ofMillis(10))
+                .until(() -> {
+                    clock.moveWallClock(Duration.ofSeconds(5));
+                    return rpc.call("describeGroups", "{'groups':['billing']}")
+                            .at("/groups/0/verdict/code")
+                            .asText()
+                            .equals(verdict);
+                });
     }
 }

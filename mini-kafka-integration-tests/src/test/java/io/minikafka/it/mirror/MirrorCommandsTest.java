@@ -181,7 +181,7 @@ final class MirrorCommandsTest extends CliTestBase {
         Ran forced = succeeds(run("mirror", "promote", "standby", "--force", "--yes"));
 
         assertThat(forced.out()).contains("last contact ", "\nstock ", "mirror standby is promoted: ");
-        assertThat(forced.err()).contains("may be missing");
+        assertThat(forced.err()).contains("was last reached");
         produce("stock", "b\n");
     }
 

@@ -187,7 +187,7 @@ final class MirrorControllerTest extends MirrorTestBase {
         alter("promote", "");
         awaitMirror("/waitingFor", "127.0.0.1");
 
-        assertThat(alter("promote", ",force:true").get("warnings").toString()).contains("may be missing");
+        assertThat(alter("promote", ",force:true").get("warnings").toString()).contains("was last reached");
         awaitMirror("/state", "PROMOTED");
         assertThat(mirror().get("forced").asBoolean()).isTrue();
         produceJson(here, "orders", 0, "d");

@@ -73,6 +73,9 @@ final class MirrorVerifyTest extends CliTestBase {
                 .containsPattern("billing +consumer group +copied +1\n")
                 .containsPattern("packers +queue +copied +1\n"));
         assertThat(ok(run("mirror", "describe", "move")).out()).doesNotContain("SOURCE START");
+        eventually(() -> assertThat(run("mirror", "delete", "move", "--dry-run").out())
+                .contains("had no lag when the source was last reached")
+                .doesNotContain("records and offsets may be missing"));
 
         eventually(() -> {
             Ran preview = run("mirror", "promote", "move", "--dry-run");
@@ -86,7 +89,7 @@ final class MirrorVerifyTest extends CliTestBase {
                 .isZero();
 
         assertThat(ok(run("mirror", "describe", "move", "--offsets")).out())
-                .contains("at the promotion")
+                .contains("at the promotion", "END HERE can be higher")
                 .containsPattern("\norders +3 +3 +1,000 +1,00[01]\n");
         assertThat(describe("move").get("topics")).isEmpty();
         assertFails(run("mirror", "verify", "move"), 1, "mirror verify: mirror move has ended");

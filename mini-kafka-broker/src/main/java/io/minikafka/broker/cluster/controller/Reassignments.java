@@ -41,7 +41,9 @@ final class Reassignments {
     static void begin(TopicPartition id, List<Integer> target, boolean mayResize, Draft draft) {
         PartitionImage partition = draft.partition(id);
         if (target.isEmpty() && !partition.isMoving()) {
-            throw new BrokerException(ErrorCode.NO_REASSIGNMENT_IN_PROGRESS, id + " does not move");
+            throw new BrokerException(
+                    ErrorCode.NO_REASSIGNMENT_IN_PROGRESS,
+                    id + " has no move to cancel; if it had one, that has ended");
         }
         if (new HashSet<>(target).size() < target.size()
                 || !Placement.brokers(draft).containsAll(target)) {

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -33,7 +34,10 @@ record Leftovers(List<String> messages, List<TopicPartition> withOpenTransaction
             List<CopyStatus> logs,
             JsonObject controllerReport) {
         List<String> general = new ArrayList<>();
-        general.add("records and offsets may be missing that the source has got since it was last reached");
+        general.add(
+                Set.copyOf(lags.values()).equals(Set.of(0L))
+                        ? "the copied partitions had no lag when the source was last reached; what it gets after that is not copied"
+                        : "records and offsets may be missing that the source has got since it was last reached");
         long offsetsMs = controllerReport.int64("offsetsCopiedMs", -1, Long.MAX_VALUE, -1);
         general.add(
                 offsetsMs < 0

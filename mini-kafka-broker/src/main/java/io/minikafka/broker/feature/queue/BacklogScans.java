@@ -78,6 +78,7 @@ final class BacklogScans {
 
     private CountJobs.Count count(CountJobs.Backlog backlog) {
         Key key = new Key(backlog.groupId, backlog.partition);
+        long blocked = 0;
         try {
             Partition partition = registry.partition(Access.BROKER, AclOperation.READ, backlog.partition);
             IsolationLevel isolation =
@@ -85,6 +86,7 @@ final class BacklogScans {
             // Only the local log: the samples for the metrics would download from the bucket again and again.
             long from = Math.max(backlog.from, partition.log().logStartOffset());
             long to = Math.min(backlog.to, partition.readableOffset(isolation));
+            blocked = backlog.readCommitted ? Math.max(0, backlog.to - Math.max(from, to)) : 0;
             if (from < to && (scans.containsKey(key) || hasTransactions(partition))) {
                 Log log = new Log(partition.topicId(), partition.leaderEpoch(), isolation);
                 Scan scan = scans.compute(
@@ -96,12 +98,13 @@ final class BacklogScans {
                 return new CountJobs.Count(
                         scan.totals.lastEntry().getValue()
                                 - scan.totals.ceilingEntry(from).getValue(),
-                        scan.totals.lastKey());
+                        scan.totals.lastKey(),
+                        blocked);
             }
         } catch (BrokerException e) {
             scans.remove(key); // what cannot be read stays counted
         }
-        return new CountJobs.Count(0, backlog.from);
+        return new CountJobs.Count(0, backlog.from, blocked);
     }
 
     private static boolean hasTransactions(Partition partition) {

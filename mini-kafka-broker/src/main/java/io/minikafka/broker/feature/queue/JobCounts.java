@@ -25,7 +25,7 @@ import java.util.concurrent.RejectedExecutionException;
 
 /**
  * Corrects the description of queues. A coordinator counts each offset that no worker has reached as a ready job, so the partition
- * leaders tell it which of them are none. The counts of a leader that does not answer soon, or is too old, stay as they are.
+ * leaders tell it which of them are none, and which wait for a transaction. The counts of a leader that does not answer soon, or is too old, stay as they are.
  *
  * <p>Threads: any; only {@code reader} reads files.
  *
@@ -104,8 +104,11 @@ public record JobCounts(
         long fewer = Math.min(found.withoutJob, one.count(QueueCount.READY));
         Map<QueueCount, Long> counts = new EnumMap<>(QueueCount.class);
         for (QueueCount count : QueueCount.values()) {
-            counts.put(count, one.count(count) - (count == QueueCount.READY ? fewer : 0));
+            counts.put(count, one.count(count));
         }
+        long blocked = Math.min(found.blocked, one.count(QueueCount.READY) - fewer);
+        counts.put(QueueCount.READY, one.count(QueueCount.READY) - fewer - blocked);
+        counts.put(QueueCount.WAITING_TRANSACTION, blocked);
         DescribeQueues.Progress before = one.progress;
         long next = fewer > 0 ? found.countedTo : before.nextOffset;
         long lag = before.lag - fewer;

@@ -148,8 +148,12 @@ final class MemberProgress {
     /** Whether a record waits here, and neither the member's usual time between commits nor a backlog elsewhere explains that. */
     boolean isStill(PartitionProgress partition) {
         long usualMs = Math.min(MAX_PATIENCE_MS, Math.max(STILL_MS, 2 * lastWaitMs));
-        return partition.isWaiting()
-                && (timeMs - waitingSinceMs(partition) > usualMs || turnOf(partition).passedOverMs >= STILL_MS);
+        return partition.isWaiting() && (timeMs - waitingSinceMs(partition) > usualMs || isLeftOut(partition));
+    }
+
+    /** The first stage of {@link #passesOver}. */
+    boolean isLeftOut(PartitionProgress partition) {
+        return turnOf(partition).passedOverMs >= STILL_MS;
     }
 
     /** Whether the member keeps up with its other partitions, but does not advance in this one. */

@@ -19,8 +19,6 @@ final class OwnerHistory {
     /** The state in which the last owner has left the partition. */
     enum Exit {
         UNREMARKABLE,
-        /** Its commit was overdue, but it may have been in a long batch. */
-        OVERDUE,
         /** It had made no progress for {@code max.poll.interval.ms}. */
         HUNG,
         STALLED
@@ -28,7 +26,12 @@ final class OwnerHistory {
 
     /** The owner's progress in the latest sample that showed it. */
     private record Standing(
-            long stillSinceMs, long lastWaitMs, boolean isOverdue, boolean isStalled, boolean isPassedOver) {}
+            long stillSinceMs,
+            long lastWaitMs,
+            boolean isStill,
+            boolean isLeftOut,
+            boolean isStalled,
+            boolean isPassedOver) {}
 
     private final PartitionProgress partition;
 
@@ -42,6 +45,7 @@ final class OwnerHistory {
 
     private long departedMs;
     private Exit exit = Exit.UNREMARKABLE;
+    private boolean wasNotMoving;
     private int attempts; // owners in a row that have gone without getting past the committed offset
     private int failures; // the last of them that were not busy with a backlog in other partitions
     private int futileAttempts; // those of them that did not reduce the group's backlog either
@@ -71,9 +75,13 @@ final class OwnerHistory {
      * @param backlog the unread records of the whole group
      */
     void departed(Departure departure, boolean hasJustAdvanced, boolean wasBusy, long backlog) {
+        // Members that shut down one after another pass the partition on, and say nothing new about it.
+        wasNotMoving = (wasNotMoving && departure.timeMs() - departedMs <= MIN_WAIT_MS)
+                || standing.filter(last -> hasJustAdvanced ? last.isLeftOut : last.isStill)
+                        .isPresent();
         departedMs = departure.timeMs();
         exit = exitOf(departure, hasJustAdvanced);
-        // Members that shut down one after another pass the partition on, and are no new attempts.
+        // Nor are they new attempts.
         boolean isNewAttempt = attempts == 0 || departure.joinedMs() >= attemptedMs;
         if (partition.isWaiting() && (isStuck() || (hadRecord && !hasMoved && isNewAttempt))) {
             if (attempts == 0 || !wasBusy || backlog >= attemptedBacklog) {
@@ -112,10 +120,7 @@ final class OwnerHistory {
         if (last.isStalled || last.isPassedOver) {
             return Exit.STALLED;
         }
-        if (hasHung(departure, last)) {
-            return Exit.HUNG;
-        }
-        return last.isOverdue ? Exit.OVERDUE : Exit.UNREMARKABLE;
+        return hasHung(departure, last) ? Exit.HUNG : Exit.UNREMARKABLE;
     }
 
     /** Only Kafka's classic Java consumer and ours say that they leave for a poll timeout. A static member lets its session expire. */
@@ -141,6 +146,7 @@ final class OwnerHistory {
         hasMoved |= partition.hasMoved();
         if (partition.hasMoved() || group.hasOutsideCommit()) {
             forgetAttempts();
+            wasNotMoving = false;
         }
         if (now.isPresent() || group.hasOutsideCommit()) {
             exit = Exit.UNREMARKABLE;
@@ -162,7 +168,8 @@ final class OwnerHistory {
         standing = Optional.of(new Standing(
                 member.stillSinceMs(partition),
                 member.lastWaitMs(),
-                member.isOverdue(partition),
+                member.isStill(partition),
+                member.isLeftOut(partition),
                 member.isStalled(partition),
                 member.passesOver(partition)));
         if (member.hasMoved() && member.stillSinceMs(partition) - ownedSinceMs > 2 * longestAttemptMs + POLL_SLACK_MS) {
@@ -187,6 +194,11 @@ final class OwnerHistory {
     /** Whether the last owner has left the partition hung or stalled, and nobody has taken over. */
     boolean isStuck() {
         return exit == Exit.HUNG || exit == Exit.STALLED;
+    }
+
+    /** Whether a record had waited unusually long when the last owner left. That owner may have been in a long batch. */
+    boolean wasNotMoving() {
+        return wasNotMoving;
     }
 
     Exit exit() {

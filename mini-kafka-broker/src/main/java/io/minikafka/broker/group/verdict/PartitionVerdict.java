@@ -96,9 +96,9 @@ record PartitionVerdict(
             return Optional.of(finding(VerdictCode.EVICTED, owners.attempts(), attempts));
         }
         long awayMs = group.timeMs() - owners.departedMs();
+        Supplier<String> left = () -> standstill() + ", and its consumer left " + time(awayMs) + " ago";
         if (owners.exit() == OwnerHistory.Exit.STALLED) {
-            return Optional.of(waiting(
-                    VerdictCode.STALLED, () -> standstill() + ", and its consumer left " + time(awayMs) + " ago"));
+            return Optional.of(waiting(VerdictCode.STALLED, left));
         }
         if (owners.exit() == OwnerHistory.Exit.HUNG && awayMs > RETURN_MS) {
             return Optional.of(waiting(
@@ -108,7 +108,11 @@ record PartitionVerdict(
                             + "; its consumer exceeded max.poll.interval.ms " + time(awayMs)
                             + " ago, and has not returned"));
         }
-        return owners.exit() == OwnerHistory.Exit.UNREMARKABLE || awayMs > Departure.RECENT_MS
+        // To skip the record, an operator has to stop the consumers first.
+        if (owners.wasNotMoving() && lag.owner.isEmpty() && lag.committedOffset >= 0 && awayMs <= Departure.RECENT_MS) {
+            return Optional.of(waiting(VerdictCode.NOT_MOVING, left));
+        }
+        return owners.exit() == OwnerHistory.Exit.UNREMARKABLE
                 ? Optional.empty()
                 : Optional.of(finding(
                         VerdictCode.UNKNOWN,

@@ -13,7 +13,8 @@ enum VerdictCode {
                     + " Skip a record only if it cannot be processed"),
     NOT_MOVING(
             "look at the consumer's log: it may hang or keep retrying a record; this is harmless if a batch takes that long"),
-    BLOCKED("find the transaction with mini-kafka transactions list, and look at its producer"),
+    BLOCKED(
+            "find the transaction under Transactions in the console, or with mini-kafka transactions list, and look at its producer"),
     FALLING_BEHIND("make the processing faster, or add consumers if one has several partitions"),
     NOT_COMMITTING(
             "the consumer may be stuck at its first record, or exceed max.poll.interval.ms, so look at its log; this is harmless if it commits rarely or never,"

@@ -26,7 +26,7 @@ final class QueueHistory {
 
     private record Key(String groupId, TopicPartition partition) {}
 
-    /** @param stillSinceMs since when it has had ready jobs, and none was processed */
+    /** @param stillSinceMs since when it has had jobs that are ready or behind a transaction, and none was processed */
     private record Place(long end, long markers, long processed, long stillSinceMs) {}
 
     private Map<Key, Place> before = Map.of();
@@ -52,7 +52,8 @@ final class QueueHistory {
         Place old = Objects.requireNonNullElse(before.get(key), new Place(now.endOffset, now.markers, 0, timeMs));
         long processed = one.count(QueueCount.PROCESSED);
         long ready = one.count(QueueCount.READY);
-        long stillSinceMs = !now.lagUnknown && processed == old.processed && ready > 0 ? old.stillSinceMs : timeMs;
+        boolean hasJobs = ready + one.count(QueueCount.WAITING_TRANSACTION) > 0;
+        long stillSinceMs = !now.lagUnknown && processed == old.processed && hasJobs ? old.stillSinceMs : timeMs;
         Place place = new Place(now.endOffset, now.markers, processed, stillSinceMs);
         kept.put(key, now.lagUnknown ? before.get(key) : place);
         double added = (double) Math.max(0, now.endOffset - old.end - Math.max(0, now.markers - old.markers));
@@ -61,7 +62,8 @@ final class QueueHistory {
         Lag lag = new Lag(now.lag, read, written, Optional.empty(), Optional.empty(), now.lagUnknown);
         Optional<String> trouble = one.deadLetterError
                 .map(error -> "stalled")
-                .or(() -> Optional.of("not_moving").filter(code -> timeMs - stillSinceMs > STILL_MS));
+                .or(() -> Optional.of(ready > 0 ? "not_moving" : "blocked")
+                        .filter(code -> timeMs - stillSinceMs > STILL_MS));
         return new Queue(queue.groupId, one.partition.topic(), !queue.members.isEmpty(), ready, lag, trouble);
     }
 

@@ -25,7 +25,7 @@ final class QueueMetrics {
         records = meters.gauge(
                 "minikafka.queue.records",
                 "",
-                "Unfinished records: ready, held, waitingBackoff, waitingDelay, waitingKey, or dead and not copied yet",
+                "Unfinished records: ready, held, waitingBackoff, waitingDelay, waitingKey, waitingTransaction, or dead and not copied yet",
                 "group",
                 "topic",
                 "state");
@@ -86,7 +86,7 @@ final class QueueMetrics {
                 continue; // 0 would mean that the workers have caught up
             }
             switch (count) {
-                case READY, HELD, WAITING_BACKOFF, WAITING_DELAY, WAITING_KEY, DEAD ->
+                case READY, HELD, WAITING_BACKOFF, WAITING_DELAY, WAITING_KEY, WAITING_TRANSACTION, DEAD ->
                     records.set(sum, group, topic, count.wireName());
                 case DEAD_LETTERED, DROPPED, EXPIRED -> failed.set(sum, group, topic, count.wireName());
                 case UNREADABLE_DELAYS -> unreadableDelays.set(sum, group, topic);

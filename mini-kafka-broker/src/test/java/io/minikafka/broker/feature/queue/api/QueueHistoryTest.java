@@ -44,6 +44,21 @@ final class QueueHistoryTest {
                 .isEmpty();
     }
 
+    @Test
+    void aPartitionThatWaitsForATransactionIsBlockedWithinAMinute() {
+        DescribeQueues.Partition waiting = new DescribeQueues.Partition(
+                new TopicPartition("jobs", 0),
+                new DescribeQueues.Progress(0, 14, 14, OptionalLong.empty()),
+                Map.of(QueueCount.WAITING_TRANSACTION, 14L),
+                List.of(),
+                Optional.empty());
+        for (int i = 0; i < 10; i++) {
+            assertThat(next(waiting).trouble()).isEmpty();
+        }
+
+        assertThat(next(waiting).trouble()).contains("blocked");
+    }
+
     private Queue next(DescribeQueues.Partition... partitions) {
         timeMs += 5_000;
         DescribeQueues.Group queue =
