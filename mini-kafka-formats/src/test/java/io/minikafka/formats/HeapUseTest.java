@@ -38,6 +38,7 @@ final class HeapUseTest {
                 "{'additionalProperties':false,'patternProperties':{",
                 "'a|b|c|%':{'pattern':'[a-z]+(b|c)'},",
                 "'z':{}}}"),
+        JSON_PATTERNS_OF_ANY_CASE("{'anyOf':[", "{'pattern':'(?i:abk[а-я]\\\\b%)'},", "true]}"),
         JSON_TRANSLATED_PATTERNS("{'anyOf':[", "{'pattern':'....\\\\s\\\\b\\\\S%'},", "true]}"),
         JSON_IDS("{'$id':'http://a/" + LONG_NAME + "/','anyOf':[", "{'$id':'a%'},", "true]}"),
         JSON_REFS("{'definitions':{'d':{'type':'string'}},'anyOf':[", "{'$ref':'#/definitions/d'},", "true]}"),

@@ -2,13 +2,18 @@ package io.minikafka.common.formats;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Deque;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Translates a pattern of JSON Schema, which is one of ECMA-262 with the flag {@code u}, for Java's matcher. Syntax that only Java has
@@ -22,10 +27,15 @@ public final class EcmaPattern {
     private static final String MEMBER = "(" + ESCAPE + "|[^\\]])";
     private static final Pattern RANGE = Pattern.compile(MEMBER + "(?:-" + MEMBER + ")?", Pattern.DOTALL);
     private static final Pattern TOKEN = Pattern.compile(
-            "\\[(?<not>\\^?)(?<members>(?:\\\\.|[^\\]])*+)]?|\\(\\?<(?<name>[^=!<>][^<>]*)>|\\(\\?(?:<[=!])?|\\{\\d+(?:,\\d*)?}"
+            "\\[(?<not>\\^?)(?<members>(?:\\\\.|[^\\]])*+)]?|\\(\\?<(?<name>[^=!<>][^<>]*)>"
+                    + "|\\(\\?(?<on>[a-zA-Z]*)(?:-(?<off>[a-zA-Z]*))?[:)]|\\(\\?(?:<?[=!])?|\\{\\d+(?:,\\d*)?}"
                     + "|\\\\(?:(?<number>[1-9]\\d{0,5})|k<(?<target>[^<>]+)>|Q.*?(?:\\\\E|\\z))|" + ESCAPE + "|.",
             Pattern.DOTALL);
-    private static final Pattern DOT_ALL = Pattern.compile("(?<!\\\\)\\(\\?[a-zA-Z]*s");
+    private static final Pattern JAVA_FLAGS =
+            Pattern.compile("(?<!\\\\)\\(\\?(?:[a-zA-Z-]++\\)|[ims-]*+[duxcU][a-zA-Z-]*+:)");
+    private static final String NO_LINE_END =
+            "[^\n-\n\r-\r\u2028-\u2029]"; // ranges take less heap than single characters
+    private static final String WORD_OF_ANY_CASE = "\\w\u017f\u212a";
     /** The properties that Java spells differently. */
     private static final String PROPERTIES =
             " Letter=L Cased_Letter=LC Uppercase_Letter=Lu Lowercase_Letter=Ll Titlecase_Letter=Lt"
@@ -39,25 +49,61 @@ public final class EcmaPattern {
                     + " Assigned=IsAssigned Ideographic=IsIdeographic"
                     + " Non_Spacing_Mark=Mn Spacing_Combining_Mark=Mc Decimal_Digit_Number=Nd ";
 
-    private final List<String> groups = new ArrayList<>(); // their names or null, in the order of their numbers
-    private final Deque<Integer> open = new ArrayDeque<>(); // 0 for a group that does not capture
-    private final Set<Integer> closed = new HashSet<>();
-    private final boolean isDotAll;
+    private final Map<String, List<Integer>> numbers = new HashMap<>(); // of the groups with each name
+    private final Deque<Group> open = new ArrayDeque<>();
+    private final BitSet closed = new BitSet();
+    private final BitSet optional = new BitSet(); // the groups that a match of the groups around them can leave out
+    private final BitSet differing = new BitSet(); // those that may hold another text in Java
+    private final BitSet referred = new BitSet();
+    private final String regex;
+    private final boolean hasJavaFlags; // then all of its flags are Java's
     private final EcmaPattern firstPass; // has seen all groups, unless it is this one
+    private int groups;
     private boolean hasReferences;
+    private String flags = "";
+
+    private static final class Group {
+        final String opening;
+        final boolean captures;
+        final int last; // the number of the last capturing group up to this one
+        final String outerFlags;
+        boolean hasChoices;
+
+        Group(String opening, boolean captures, int last, String outerFlags) {
+            this.opening = opening;
+            this.captures = captures;
+            this.last = last;
+            this.outerFlags = outerFlags;
+        }
+    }
 
     private EcmaPattern(String regex, EcmaPattern firstPass) {
-        this.isDotAll = DOT_ALL.matcher(regex).find();
+        this.regex = regex;
+        this.hasJavaFlags = JAVA_FLAGS.matcher(regex).find();
         this.firstPass = firstPass == null ? this : firstPass;
     }
 
     /** Returns the pattern for Java, which is invalid if this one is. */
     public static String toJava(String regex) {
         EcmaPattern first = new EcmaPattern(regex, null);
-        String plain = first.translate(regex);
-        String translated = first.hasReferences ? new EcmaPattern(regex, first).translate(regex) : plain;
+        String plain = first.translate();
+        String translated = first.hasReferences ? new EcmaPattern(regex, first).translate() : plain;
         // Java's nested classes can hide a parenthesis.
         return isValid(translated) || !isValid(regex) ? translated : regex;
+    }
+
+    /**
+     * Whether a backreference may see another text than in JavaScript. Java keeps the capture of an earlier round and that of a
+     * negative lookahead, and reads a lookbehind forwards.
+     */
+    public static boolean hasDifferingReference(String regex) {
+        EcmaPattern first = new EcmaPattern(regex, null);
+        try {
+            first.translate();
+        } catch (PatternSyntaxException e) {
+            return false;
+        }
+        return first.referred.intersects(first.differing);
     }
 
     private static boolean isValid(String regex) {
@@ -68,11 +114,12 @@ public final class EcmaPattern {
         }
     }
 
-    private String translate(String regex) {
+    private String translate() {
         StringBuilder java = new StringBuilder();
         for (Matcher token = TOKEN.matcher(regex); token.find(); ) {
             if (java.append(translate(token)).length() > regex.length() + MAX_ADDED_CHARS) {
-                throw new PatternSyntaxException("it has thousands of dots, spaces or word boundaries", regex, -1);
+                throw new PatternSyntaxException(
+                        "it has thousands of dots, spaces, word boundaries or letters of any case", regex, -1);
             }
         }
         return java.toString();
@@ -86,48 +133,112 @@ public final class EcmaPattern {
                     : characterClass(token.group("not"), token.group("members"));
         }
         if (token.group("number") != null || token.group("target") != null) {
-            hasReferences = true;
-            String name = token.group("target");
-            int group = name == null ? Integer.parseInt(token.group("number")) : firstPass.groups.indexOf(name) + 1;
-            // Java fails at a reference to an unmatched group, so each group sets an empty marker.
-            String reference = closed.contains(group) ? "(?:\\k<g" + group + ">|(?!\\k<m" + group + ">))" : "(?:)";
-            return group == 0 || group > firstPass.groups.size() ? text : reference;
+            return reference(token);
         }
         if (text.startsWith("(")) {
-            boolean captures = text.equals("(") || token.group("name") != null;
-            if (captures) {
-                groups.add(token.group("name"));
-            }
-            open.push(captures ? groups.size() : 0);
-            // Java looks behind by code points only if the pattern has a supplementary one.
-            String other = text.startsWith("(?<") ? text + "\uD800\uDC00{0}" : text;
-            return !captures ? other : firstPass == this ? "(" : "(?:(?<g" + groups.size() + ">";
+            return openGroup(token);
         }
         switch (text) {
             case ")":
-                int group = open.isEmpty() ? 0 : open.pop();
-                closed.add(group);
-                return group == 0 || firstPass == this ? ")" : ")(?<m" + group + ">))";
+                return open.isEmpty() ? text : closeGroup(open.pop(), token.end());
+            case "|":
+                Optional.ofNullable(open.peek()).ifPresent(group -> group.hasChoices = true);
+                return text;
             case ".":
-                return isDotAll ? "." : "[^\n-\n\r-\r\u2028-\u2029]"; // ranges take less heap than single characters
+                return flags.contains("s") ? "\\p{all}" : flags.contains("d") ? text : NO_LINE_END;
+            case "^":
+                return flags.contains("m") && !hasJavaFlags ? "(?<!" + NO_LINE_END + ")" : text;
             case "$":
-                return "\\z";
+                return !flags.contains("m") ? "\\z" : hasJavaFlags ? text : "(?!" + NO_LINE_END + ")";
             case "{":
                 return "\\{";
             case "\\b":
-                return "(?:(?<=\\w)(?!\\w)|(?<!\\w)(?=\\w))";
+                return "(?:(?<=\\w)(?!\\w)|(?<!\\w)(?=\\w))".replace("\\w", word());
             case "\\B":
-                return "(?:(?<=\\w)(?=\\w)|(?<!\\w)(?!\\w))";
+                return "(?:(?<=\\w)(?=\\w)|(?<!\\w)(?!\\w))".replace("\\w", word());
             default:
-                return character(text);
+                return ignoresCase() ? inAnyCase(text) : character(text);
         }
     }
 
-    private static String characterClass(String not, String members) {
+    /** Several groups in different choices can have one name. */
+    private String reference(Matcher token) {
+        hasReferences = true;
+        String name = token.group("target");
+        List<Integer> targets = name == null
+                ? List.of(Integer.parseInt(token.group("number")))
+                : firstPass.numbers.getOrDefault(name, List.of());
+        StringBuilder java = new StringBuilder(ignoresCase() ? "(?iu:" : "(?:");
+        for (int group : targets) {
+            referred.set(closed.get(group) ? group : 0);
+            // Java fails at a reference to an unmatched group, so each group sets an empty marker.
+            java.append(closed.get(group) ? "(?:\\k<g" + group + ">|(?!\\k<m" + group + ">))" : "(?:)");
+        }
+        return targets.isEmpty() || targets.get(0) > firstPass.groups ? token.group() : java + ")";
+    }
+
+    private String openGroup(Matcher token) {
+        String text = token.group();
+        boolean captures = text.equals("(") || token.group("name") != null;
+        groups += captures ? 1 : 0;
+        if (token.group("name") != null) {
+            numbers.computeIfAbsent(token.group("name"), name -> new ArrayList<>())
+                    .add(groups);
+        }
+        if (!text.endsWith(")")) {
+            open.push(new Group(text, captures, groups, flags));
+        }
+        if (token.group("on") != null) {
+            String on = flags + token.group("on");
+            String off = Objects.requireNonNullElse(token.group("off"), "");
+            flags = Stream.of("i", "m", "s", "d")
+                    .filter(flag -> on.contains(flag) && !off.contains(flag))
+                    .collect(Collectors.joining());
+            return hasJavaFlags || !text.matches("\\(\\?[ims-]*:") ? text : "(?:";
+        }
+        // Java looks behind by code points only if the pattern has a supplementary one.
+        String other = text.startsWith("(?<") ? text + "\uD800\uDC00{0}" : text;
+        return !captures ? other : firstPass == this ? "(" : "(?:(?<g" + groups + ">";
+    }
+
+    private String closeGroup(Group group, int end) {
+        flags = group.outerFlags;
+        optional.set(group.last + 1, group.hasChoices ? groups + 1 : group.last + 1);
+        if (!group.captures && (group.opening.startsWith("(?<") || group.opening.equals("(?!"))) {
+            differing.set(group.last + 1, groups + 1);
+        } else if (Stream.of("*", "+", "{").anyMatch(repeat -> regex.startsWith(repeat, end))) {
+            BitSet inner = optional.get(0, groups + 1);
+            inner.clear(0, group.last + 1);
+            differing.or(inner);
+        }
+        if (Stream.of("?", "*", "{0").anyMatch(repeat -> regex.startsWith(repeat, end))) {
+            optional.set(group.captures ? group.last : group.last + 1, groups + 1);
+        }
+        closed.set(group.captures ? group.last : 0);
+        return !group.captures || firstPass == this ? ")" : ")(?<m" + group.last + ">))";
+    }
+
+    private boolean ignoresCase() {
+        return flags.contains("i") && !hasJavaFlags;
+    }
+
+    private String word() {
+        return ignoresCase() ? "[" + WORD_OF_ANY_CASE + "]" : "\\w";
+    }
+
+    private String inAnyCase(String text) {
+        if (text.length() > 1 && text.charAt(0) == '\\' && "pPuxwW0".indexOf(text.charAt(1)) >= 0) {
+            return characterClass("", text);
+        }
+        String variants = CaseVariants.ofCharacter(text.codePointAt(0));
+        return variants.isEmpty() ? character(text) : "[" + variants + "]";
+    }
+
+    private String characterClass(String not, String members) {
         if (members.isEmpty()) {
             return not.isEmpty() ? "\\P{all}" : "\\p{all}";
         }
-        StringBuilder java = new StringBuilder("[" + not);
+        StringBuilder java = new StringBuilder();
         for (Matcher range = RANGE.matcher(members); range.find(); ) {
             java.append(member(range.group(1)));
             if (range.group(2) != null) {
@@ -135,15 +246,18 @@ public final class EcmaPattern {
                 java.append(isRange ? "-" : "\\-").append(member(range.group(2)));
             }
         }
-        return java.append(']').toString();
+        return "[" + not + java + (ignoresCase() ? CaseVariants.missingIn("[" + java + "]") : "") + "]";
     }
 
     private static boolean isSet(String member) {
         return member.length() > 1 && member.charAt(0) == '\\' && "dDsSwWpPhHV".indexOf(member.charAt(1)) >= 0;
     }
 
-    private static String member(String text) {
-        return "[&-".contains(text) && text.length() == 1
+    private String member(String text) {
+        if (text.equals("\\W") && ignoresCase()) {
+            return "[^" + WORD_OF_ANY_CASE + "]";
+        }
+        return "[&-^".contains(text) && text.length() == 1
                 ? "\\" + text
                 : text.equals("\\b") ? "\\x08" : character(text);
     }

@@ -15,9 +15,11 @@ import com.networknt.schema.keyword.Keyword;
 import com.networknt.schema.keyword.KeywordType;
 import com.networknt.schema.keyword.KeywordValidator;
 import com.networknt.schema.path.NodePath;
+import io.minikafka.common.formats.EcmaPattern;
 import io.minikafka.formats.JsonText;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** A keyword of the library that takes steps for its work. */
 record CountedKeyword(Keyword keyword) implements Keyword {
@@ -31,6 +33,7 @@ record CountedKeyword(Keyword keyword) implements Keyword {
     private static final long MEMBER_BYTES = 96;
     private static final long BYTES_OF_A_PATTERN_CHAR = 160;
     private static final long BYTES_OF_AN_EXPANDED_CHAR = 384;
+    private static final Pattern HAS_FLAGS = Pattern.compile("\\(\\?[ims][ims-]*+:");
 
     /** One use of a keyword in a schema. It has its own name, because the library calls minContains "maxContains". */
     record Use(String name, KeywordValidator validator, JsonNode argument) implements KeywordValidator {
@@ -142,6 +145,9 @@ record CountedKeyword(Keyword keyword) implements Keyword {
     }
 
     private static long patternBytes(String regex) {
+        if (HAS_FLAGS.matcher(regex).find()) {
+            return BYTES_OF_A_PATTERN_CHAR * EcmaPattern.toJava(regex).length();
+        }
         int expanded = regex.length()
                 - regex.replaceAll("\\\\[bBsSk1-9]|(?<!\\\\)[.(]", "").length(); // by EcmaPattern
         return BYTES_OF_A_PATTERN_CHAR * regex.length() + BYTES_OF_AN_EXPANDED_CHAR * expanded;

@@ -6,6 +6,7 @@ import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaLocation;
 import com.networknt.schema.SchemaRegistry;
 import io.minikafka.common.formats.CompatibilityPolicy;
+import io.minikafka.common.formats.EcmaPattern;
 import io.minikafka.common.formats.FieldKind;
 import io.minikafka.common.formats.FormatException;
 import io.minikafka.common.formats.HeapUse;
@@ -19,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 
 /** A JSON Schema. Any JSON decodes; only encoding and validation ask the schema. */
 final class JsonSchema extends ParsedSchema {
@@ -94,6 +96,21 @@ final class JsonSchema extends ParsedSchema {
     @Override
     public String text() {
         return text;
+    }
+
+    @Override
+    public List<String> violations() {
+        Set<String> patterns = new TreeSet<>();
+        compiled().documents.compiled.forEach((node, schema) -> {
+            patterns.add(node.path("pattern").asText());
+            node.path("patternProperties").fieldNames().forEachRemaining(patterns::add);
+        });
+        return patterns.stream()
+                .filter(EcmaPattern::hasDifferingReference)
+                .map(pattern -> "the pattern " + pattern
+                        + " has a backreference to a group that a repetition can leave out,"
+                        + " or that is in a lookbehind or a negative lookahead; allowed: references to other groups")
+                .toList();
     }
 
     @Override

@@ -39,6 +39,7 @@ final class Validation {
     private static final Map<SpecificationVersion, Dialect> DIALECTS = new ConcurrentHashMap<>();
     private static final int MAX_SCHEMAS_ENTERED = 600;
     private static final int STEPS_OF_AN_ERROR = 4;
+    private static final int ADDED_CHARS_OF_A_STEP = 8;
     /** A text can have an error in every second character. */
     private static final int MAX_ERRORS_OF_A_SCHEMA = 100;
 
@@ -171,7 +172,9 @@ final class Validation {
     static RegularExpression compile(String regex) {
         CountedPattern pattern;
         try {
-            pattern = new CountedPattern(EcmaPattern.toJava(regex));
+            String translated = EcmaPattern.toJava(regex);
+            take(Math.max(0, translated.length() - regex.length()) / ADDED_CHARS_OF_A_STEP);
+            pattern = new CountedPattern(translated);
         } catch (PatternSyntaxException e) {
             throw new SchemaException("the pattern " + regex + " is invalid: " + e.getDescription());
         }

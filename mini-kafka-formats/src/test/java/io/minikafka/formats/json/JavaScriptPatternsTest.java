@@ -30,17 +30,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class JavaScriptPatternsTest {
     private static final String[] CHARACTERS = {
         "a", "a", "b", "A", "1", "_", "-", " ", "\n", "\r", "\t", "\013", "\0", "\b", "[", "]", "&", "^", "{", "é",
-        "\u0085", "\u00a0", "\u2028", "\ufeff", "\u0301", "٣", "😀"
+        "\u0085", "\u00a0", "\u2028", "\ufeff", "\u0301", "٣", "😀", "É", "ı", "İ", "i", "ſ", "\u212a", "ß", "ẞ"
     };
     private static final String[] ESCAPES =
             ("\\s \\S \\d \\D \\w \\W \\v \\n \\0 \\cj \\cI \\x61 \\u0061 \\u{1F600} \\uD83D\\uDE00 \\] \\["
-                            + " \\^ \\p{L} \\P{Letter} \\p{Decimal_Number} \\p{gc=Mark} \\p{Script=Latin} \\p{Alpha} \\p{White_Space} \\p{ASCII}")
+                            + " \\^ \\p{L} \\P{Letter} \\p{Decimal_Number} \\p{gc=Mark} \\p{Script=Latin} \\p{Alpha} \\p{White_Space} \\p{ASCII} \\p{Lu} \\P{Ll} \\xe9")
                     .split(" ", -1);
-    /** Without the flag u, JavaScript also reads single braces and brackets. That is asked only where code points do not matter. */
+    /** Without the flag u, JavaScript also reads single braces and brackets. That is asked only where code points and case do not matter. */
     private static final String ORACLE = """
             const read = (pattern, flags) => { try { return new RegExp(pattern, flags); } catch { return null; } };
             console.log(JSON.stringify(JSON.parse(require('fs').readFileSync(0, 'utf8')).map(([pattern, text]) => {
-              const plain = !/\\\\[pPu0-9k]|[^\\0-\\uffff]/u.test(pattern + text);
+              const plain = !/\\\\[pPu0-9k]|\\(\\?i|[^\\0-\\uffff]/u.test(pattern + text);
               const regex = read(pattern, 'uy') ?? (plain ? read(pattern, 'y') : null);
               // V8 also starts inside a surrogate pair, although the standard does not.
               const starts = [...text].reduce((all, one) => [...all, all.at(-1) + one.length], [0]);
@@ -60,7 +60,17 @@ final class JavaScriptPatternsTest {
                 "^\\S+\\s\\S+$ a\u00a0b ab",
                 "^(?<the_quote>\")?\\w+\\k<the_quote>$ word \"word",
                 "^caf\\b café cafe",
+                "(?m:^b$) 'a\nb\nc' 'a\u0085b'",
+                "^(?i:é)$ É e",
+                "^(?i:[a-z]+)$ Kſ ı",
+                "^(?s:.).$ '\na' 'a\n'",
+                "^(?:(?<y>a)|(?<y>b))\\k<y>$ bb b",
+                "^(é)(?i:\\1)$ éÉ ée",
                 // What only Java reads, as stored schemas may have it:
+                "(?m)^b$ 'a\nb\nc' 'a\nbc'",
+                "((?m)a$)\\nb$ 'a\nb' 'a\nb\n'",
+                "(?i)^é(?-i:a)b$ éaB ÉaB",
+                "(?d)^a.b$ 'a\rb' 'a\nb'",
                 "(?i)^abc$ ABC abd",
                 "(?s)^a.b$ 'a\nb' ab",
                 "\\A\\p{Alnum}++\\h\\z 'a1 ' a1",
@@ -78,9 +88,31 @@ final class JavaScriptPatternsTest {
                 .isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "^(?:(a)|b)+\\1$, 1",
+        "^(?:(a)?b)*\\1$, 1",
+        "^(?:(?<y>a)|(?<y>b)){2}\\k<y>$, 1",
+        "(?<=(a|ba))\\1, 1",
+        "(?!(a)b)\\1, 1",
+        "^(?:(\\w)\\1)+$, 0",
+        "^(a|b)+(c)?\\1\\2$, 0",
+        "^(?:(a)|b)+$, 0"
+    })
+    void onlyAStoredSchemaMayHaveAReferenceThatJavaScriptReadsDifferently(String pattern, int violations) {
+        String quoted = new TextNode(pattern).toString();
+        for (String schema : List.of("{\"items\":{\"pattern\":%s}}", "{\"patternProperties\":{%s:true}}")) {
+            assertThat(FORMATS.parse(SchemaType.JSON, schema.replace("%s", quoted), Map.of())
+                            .violations())
+                    .hasSize(violations);
+        }
+    }
+
     @Test
     void aPatternCannotGrowWithoutBoundsInTranslation() {
         assertThatThrownBy(() -> EcmaPattern.toJava("\\b".repeat(5_000))).hasMessageContaining("thousands of");
+        assertThatThrownBy(() -> EcmaPattern.toJava("(?i:" + "\\p{Lu}".repeat(100) + ")"))
+                .hasMessageContaining("thousands of");
     }
 
     @Test
@@ -93,11 +125,12 @@ final class JavaScriptPatternsTest {
             String pattern = random.nextInt(8) == 0
                     ? "^" + oneOf(random, "", "\\1") + "(?<a_1>" + pattern(random, 0) + ")" + oneOf(random, "", "?")
                             + pattern(random, 0).replace("|", "") + oneOf(random, "\\1", "\\k<a_1>") + "$"
-                    : pattern(random, 2);
+                    : random.nextInt(3) == 0 ? flags(random) + pattern(random, 1) + ")" : pattern(random, 2);
             cases.add(List.of(pattern, some(random, 4, CHARACTERS)));
         }
         ObjectMapper json = new ObjectMapper();
-        Process node = new ProcessBuilder("node", "-e", ORACLE)
+        // With its quick check, V8 misses the empty match of (?![^]*?1^)b| and the like.
+        Process node = new ProcessBuilder("node", "--no-regexp-quick-check", "-e", ORACLE)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         try (OutputStream in = node.getOutputStream()) {
@@ -132,7 +165,10 @@ final class JavaScriptPatternsTest {
             regex.append(
                     switch (random.nextInt(depth > 0 ? 8 : 5)) {
                         case 0 -> oneOf(random, "^", "$", "\\b", "\\B");
-                        case 5 -> oneOf(random, "(", "(?:") + pattern(random, depth - 1) + ")" + repeat;
+                        // Java ends a group's repetition at an empty round, even below its minimum.
+                        case 5 ->
+                            oneOf(random, "(", "(?:", flags(random)) + pattern(random, depth - 1) + ")"
+                                    + repeat.replace("{2}", "{1,2}");
                         case 6 -> oneOf(random, "(?=", "(?!") + pattern(random, depth - 1) + ")";
                         case 7 -> oneOf(random, "(?<=", "(?<!") + oneOf(random, "", "^") + atom(random) + ")";
                         default -> atom(random) + repeat;
@@ -142,6 +178,10 @@ final class JavaScriptPatternsTest {
         return regex.toString();
     }
 
+    private static String flags(Random random) {
+        return "(?" + oneOf(random, "i", "i", "m", "s", "ims", "-i", "m-s", "s-im") + ":";
+    }
+
     private static String atom(Random random) {
         String[] members = {
             "a", "b", "-", "-", "[", "&&", "^", "$", "(", "\\b", "😀", oneOf(random, ESCAPES), oneOf(random, ESCAPES)
@@ -149,7 +189,7 @@ final class JavaScriptPatternsTest {
         return switch (random.nextInt(3)) {
             case 0 -> oneOf(random, ESCAPES);
             case 1 -> oneOf(random, "[", "[^") + some(random, 4, members) + "]";
-            default -> oneOf(random, "a", "a", "b", ".", ".", "😀", "{", "}", "]", "{a}", "{,1}");
+            default -> oneOf(random, "a", "a", "b", "é", "I", "s", "ß", ".", ".", "😀", "{", "}", "]", "{a}", "{,1}");
         };
     }
 
