@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -16,6 +17,9 @@ import java.util.stream.IntStream;
 final class CellRules {
     private static final Pattern NUMBER = Pattern.compile("-?[.,]?\\d[\\d.,]*([eE][+-]?\\d+)?");
     private static final Pattern NO_TEXT = Pattern.compile("(?i)-?[.,]?\\d.*|true|false");
+
+    /** How exporters keep a spreadsheet from converting a code: as a formula that is one text, or after an apostrophe. */
+    private static final Pattern PROTECTED = Pattern.compile("=\"((?:[^\"]++|\"\")*+)\"|'(\\+?\\d{3,})");
 
     private final Optional<Quoted> quoted; // empty if the table does not show it
     private final boolean isDetected;
@@ -45,7 +49,9 @@ final class CellRules {
                 return Optional.of(Quoted.ANY);
             }
             while (rows.next()) {
-                for (int cell = 0; cell < row.cells(); cell++) {
+                boolean isMessage = row.width() == 1
+                        && ClientLines.MESSAGE.matcher(row.text(0)).matches();
+                for (int cell = 0; cell < row.cells() && !isMessage; cell++) {
                     String text = row.text(cell).strip();
                     if (row.isQuoted(cell)) {
                         if (text.indexOf(layout.delimiter()) >= 0
@@ -117,9 +123,15 @@ final class CellRules {
                         && placeholders.contains(row.text(cell).strip()));
     }
 
-    /** The text of a cell, without the apostrophe that an export has put before a formula. */
+    /** The text of a cell, without what protects it from a spreadsheet. */
     String text(CsvRow row, int cell, String column) {
         String text = row.text(cell);
+        if (text.startsWith("=\"") || (text.startsWith("'") && !row.isQuoted(cell))) {
+            Matcher code = PROTECTED.matcher(text);
+            return !code.matches()
+                    ? text
+                    : code.group(1) == null ? code.group(2) : code.group(1).replace("\"\"", "\"");
+        }
         if (!text.startsWith("'")) {
             return text;
         }

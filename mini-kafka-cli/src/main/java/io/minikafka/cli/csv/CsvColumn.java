@@ -99,7 +99,11 @@ final class CsvColumn {
     /** Fixes the type, because records are about to be written with it. */
     void settle(Consumer<String> warnings) {
         isSettled = true;
+        if (!numbers.settle() && kind == FieldKind.NUMBER) {
+            kind = FieldKind.TEXT;
+        }
         if (hasLiterals()) {
+            numbers.currencyWarning().ifPresent(warnings);
             numbers.requireCertain();
             requireNoDoubt();
         } else if (oddCell != null) {
@@ -229,7 +233,9 @@ final class CsvColumn {
         String advice = PLACEHOLDER.matcher(text).matches()
                 ? "; if it stands for no value, add --null " + ShellWord.of(text)
                 : "";
-        return text.matches("\\d+") ? null : row.describe(cell, name) + ", so the whole column is text" + advice;
+        return text.matches("'?\\d+|=\".*\"")
+                ? null
+                : row.describe(cell, name) + ", so the whole column is text" + advice;
     }
 
     /** Returns false, and writes nothing, if the cell is not of this kind. */
@@ -246,9 +252,10 @@ final class CsvColumn {
                 String json = row.text(cell);
                 return writeIf(isOneValue(json), json, out);
             }
-            case DATE -> out.addString(times.withYearFirst(row.text(cell), () -> row.describe(cell, name)));
+            case DATE ->
+                out.addString(times.withYearFirst(rules.text(row, cell, name), () -> row.describe(cell, name)));
             case INSTANT ->
-                out.addString(times.instant(row.text(cell), () -> row.describe(cell, name))
+                out.addString(times.instant(rules.text(row, cell, name), () -> row.describe(cell, name))
                         .toString());
             default -> writeText(row, cell, out);
         }

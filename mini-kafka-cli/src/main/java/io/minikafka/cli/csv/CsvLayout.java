@@ -25,6 +25,10 @@ record CsvLayout(char delimiter, long firstLine, boolean hasTitle, boolean isPad
     /** Excel reads the delimiter from such a first line. */
     private static final Pattern DECLARATION = Pattern.compile("\"?sep=([,;\t|])\"?[\r\n]");
 
+    /** R puts spaces between quoted names, and may leave out that of the first column. */
+    private static final Pattern OF_R =
+            Pattern.compile("\"[^\"\r\n]*\"(?: \"|\r?\n\"[^\"\r\n]*\"([ \t])-?[\\d.]+\r?\n)");
+
     static final Pattern NUMBER_OR_DATE = Pattern.compile("[-\\d.,]+");
 
     private static final Comparator<Reading> BEST_FIRST = Comparator.comparingLong(Reading::fittingRows)
@@ -47,6 +51,12 @@ record CsvLayout(char delimiter, long firstLine, boolean hasTitle, boolean isPad
     static CsvLayout of(byte[] head, CsvSettings settings) throws IOException {
         Matcher declared = DECLARATION.matcher(new String(head, StandardCharsets.ISO_8859_1));
         boolean isDeclared = declared.lookingAt();
+        Matcher ofR = OF_R.matcher(new String(head, StandardCharsets.ISO_8859_1));
+        if (ofR.lookingAt()
+                && settings.delimiter().isEmpty()
+                && settings.headerLine().orElse(1L) == 1) {
+            return new CsvLayout(ofR.group(1) == null ? ' ' : ofR.group(1).charAt(0), 1, false, false);
+        }
         List<Character> delimiters = settings.delimiter()
                 .map(List::of)
                 .orElse(isDeclared ? List.of(declared.group(1).charAt(0)) : DELIMITERS);
@@ -56,7 +66,7 @@ record CsvLayout(char delimiter, long firstLine, boolean hasTitle, boolean isPad
         CsvLayout oneColumn = new CsvLayout(delimiters.get(0), firstLine, false, false);
         for (char delimiter : delimiters) {
             List<Shape> rows = shapes(head, new CsvLayout(delimiter, firstLine, false, false), settings);
-            int comments = mayHaveTitle ? commentRows(rows) : 0;
+            int comments = mayHaveTitle ? Math.max(commentRows(rows), messageRows(rows)) : 0;
             int titles = mayHaveTitle ? titleRows(rows.subList(comments, rows.size())) : 0;
             reading(delimiter, rows, comments + titles, comments).ifPresent(readings::add);
             if (comments > 0 && delimiter == oneColumn.delimiter) {
@@ -103,6 +113,14 @@ record CsvLayout(char delimiter, long firstLine, boolean hasTitle, boolean isPad
             // The delimiter is wrong, or the head ends inside a cell. A real mistake is reported when its row is read.
         }
         return shapes;
+    }
+
+    private static int messageRows(List<Shape> rows) {
+        return (int) rows.stream()
+                .limit(Math.max(0, rows.size() - 1))
+                .takeWhile(row -> ClientLines.MESSAGE.matcher(row.first).matches()
+                        && (row.width == 1 || row.first.startsWith("SQL>")))
+                .count();
     }
 
     /** The rows with # above the header. The header may have one too, as in "#,name", or in "# x,y" above numbers. */

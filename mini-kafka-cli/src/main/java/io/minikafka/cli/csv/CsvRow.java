@@ -155,10 +155,12 @@ final class CsvRow extends AbstractBaseCsvCallbackHandler<CsvRow> {
 
     /** Begins a message about a cell. */
     String describe(int cell, String column) {
+        return "line " + line() + " has " + shown(cell) + " in the column " + column;
+    }
+
+    String shown(int cell) {
         String text = text(cell);
-        return "line " + line() + " has \""
-                + (text.length() > SHOWN_CHARS ? text.substring(0, SHOWN_CHARS) + "…" : text) + "\" in the column "
-                + column;
+        return '"' + (text.length() > SHOWN_CHARS ? text.substring(0, SHOWN_CHARS) + "…" : text) + '"';
     }
 
     CliException tooLong() {

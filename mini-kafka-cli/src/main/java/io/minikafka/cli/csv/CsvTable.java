@@ -1,6 +1,7 @@
 package io.minikafka.cli.csv;
 
 import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.failure.ShellWord;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.common.config.Nearest;
 import io.minikafka.common.formats.FieldKind;
@@ -52,6 +53,7 @@ public final class CsvTable {
     private TextInput input;
     private CsvRows rows;
     private CsvRow row;
+    private ClientLines clientLines; // null until the header is read
 
     /** Which rows decide the types of the columns. */
     public enum Typing {
@@ -87,6 +89,7 @@ public final class CsvTable {
             return;
         }
         byte[] head = head(text);
+        ClientLines.requireNoDrawing(head, settings);
         layout = CsvLayout.of(head, settings);
         rules = CellRules.of(head, text.hadMark(), layout, settings);
         if (layout.hasTitle()) {
@@ -105,7 +108,7 @@ public final class CsvTable {
 
     /** Empty at the end. */
     public Optional<byte[]> next() throws IOException {
-        if (toNextRow()) {
+        if (toNextRow(losses)) {
             convert();
             return Optional.of(json.toBytes());
         }
@@ -160,15 +163,18 @@ public final class CsvTable {
         return head.toByteArray();
     }
 
+    /** Also asks about the skipped lines among these, before any record is written. */
     private void survey(byte[] head) throws IOException {
+        Map<String, String> skipped = new LinkedHashMap<>();
         begin(new ByteArrayInputStream(head));
         try {
-            while (toNextRow()) {
+            while (toNextRow(skipped::put)) {
                 convert();
             }
         } catch (CliException | TextException e) {
             // The head may end inside a cell. A real mistake is reported when its row is read.
         }
+        skipped.forEach(losses);
     }
 
     private void settle() {
@@ -189,6 +195,7 @@ public final class CsvTable {
         if (columns == null) {
             define(settings.columns().isEmpty() ? namesInHeader() : settings.columns());
         }
+        clientLines = new ClientLines(List.copyOf(indexes.keySet()), settings.placeholders());
     }
 
     private List<String> namesInHeader() {
@@ -228,21 +235,27 @@ public final class CsvTable {
                 }
                 return true;
             }
+            if (clientLines != null) {
+                clientLines.seeGap();
+            }
         }
         return false;
     }
 
     /** Joined files repeat their header. In a single column, that could be data, and with {@code --quoted export} it is. */
-    private boolean toNextRow() throws IOException {
+    private boolean toNextRow(BiConsumer<String, String> skips) throws IOException {
         while (toRow(this::hasValues)) {
             int length = row.start(row.cells());
-            if (length != header.length
-                    || columns.length == 1
-                    || (rules.isExport() && !rules.isGuessedExport())
-                    || !Arrays.equals(header, 0, length, row.bytes(), 0, length)) {
+            if (length == header.length
+                    && columns.length > 1
+                    && (!rules.isExport() || rules.isGuessedExport())
+                    && Arrays.equals(header, 0, length, row.bytes(), 0, length)) {
+                skips.accept("the input", "repeats its header, and such rows are skipped");
+            } else if (clientLines.isNoRow(row)) {
+                skips.accept("line " + row.line(), "is no row, and is skipped: " + row.shown(0));
+            } else {
                 return true;
             }
-            losses.accept("the input", "repeats its header, and such rows are skipped");
         }
         return false;
     }
@@ -272,8 +285,7 @@ public final class CsvTable {
             throw CliException.usage(
                     "line " + row.line() + " has " + Amount.count(row.cells(), "cell") + ", but the table has "
                             + Amount.count(columns.length, "column"),
-                    (row.cells() < columns.length ? "--short-rows reads the missing cells as blank; " : "")
-                            + "a cell with '" + layout.delimiter()
+                    adviceForWidth() + "a cell with '" + layout.delimiter()
                             + "' or a line break needs quotes; --delimiter and --header-line correct the layout");
         }
         json.clear();
@@ -282,6 +294,16 @@ public final class CsvTable {
             columns[i].write(row, i, json);
         }
         json.add('}');
+    }
+
+    private String adviceForWidth() {
+        if (row.cells() == columns.length + 1
+                && clientLines.hasSeenOneRow()
+                && settings.columns().isEmpty()) {
+            return "if the header leaves out the first column, as in R, --header-line " + layout.firstLine()
+                    + " --columns " + ShellWord.of("column1," + String.join(",", indexes.keySet())) + " names it; ";
+        }
+        return row.cells() < columns.length ? "--short-rows reads the missing cells as blank; " : "";
     }
 
     /**

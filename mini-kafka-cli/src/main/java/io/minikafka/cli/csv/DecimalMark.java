@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The two ways to write a number. A number has no plus sign and no leading zero, so phone numbers and postal codes are text. */
+/** The two ways to write a number. A number has no leading zero, so postal codes are text. */
 public enum DecimalMark {
     POINT('.', ','),
     COMMA(',', '.');

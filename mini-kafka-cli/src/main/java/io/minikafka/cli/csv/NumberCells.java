@@ -5,6 +5,7 @@ import io.minikafka.cli.failure.ShellWord;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -25,6 +26,15 @@ final class NumberCells {
      */
     private static final Pattern ZERO_FRACTION = Pattern.compile("-?\\d{1,15}\\.(0{1,2}|0{4,})");
 
+    /** Digits with a sign before or after them, or in parentheses, and with a currency sign. The signs are counted afterwards. */
+    private static final Pattern AMOUNT = Pattern.compile(
+            "(?<before>[-+(\\p{Sc}\\p{Z}]*+)(?<digits>[.,]?\\d(?:.*\\d)?)(?<after>[-+)\\p{Sc}\\p{Z}]*)");
+
+    /** Cents show that a number with a plus is no phone number. */
+    private static final Pattern CENTS = Pattern.compile(".*[.,]\\d\\d?");
+
+    private static final int LEAST_PHONE_DIGITS = 7;
+
     private final String column;
     private final boolean isCommaDelimited;
     private final boolean mayBeCodes;
@@ -34,6 +44,10 @@ final class NumberCells {
     private DecimalMark mark; // null until it is known
     private final Set<DecimalMark> possible = EnumSet.allOf(DecimalMark.class);
     private String doubtful; // describes the first cell whose value depends on the mark; null if there is none
+    private String currency = ""; // the only one of the column
+    private boolean hasAmounts; // whether a cell has shown that signs belong to numbers here
+    private boolean hasSignedCodes; // cells such as +49 or (12), which are numbers only among amounts
+    private boolean isSettled;
 
     /**
      * @param mayBeCodes whether neither a schema nor missing quotes show that the cells are meant as numbers
@@ -62,9 +76,56 @@ final class NumberCells {
             out.add(text);
             return true;
         }
-        Optional<String> json = (mark == null ? learn(text, row, cell) : mark.json(text)).filter(this::isShortEnough);
+        Optional<String> json = json(text, row, cell).or(() -> amount(text, row, cell));
+        hasAmounts |= json.isPresent() && text.startsWith("-");
         json.map(this::withoutZeroFraction).ifPresent(out::add);
         return json.isPresent();
+    }
+
+    private Optional<String> json(String text, CsvRow row, int cell) {
+        return (mark == null ? learn(text, row, cell) : mark.json(text)).filter(this::isShortEnough);
+    }
+
+    /** Reads the spellings of banks and spreadsheets, such as {@code +5,25}, {@code 5.25-} and {@code ($5.25)}. */
+    private Optional<String> amount(String text, CsvRow row, int cell) {
+        Matcher parts = AMOUNT.matcher(text);
+        if (!parts.matches()) {
+            return Optional.empty();
+        }
+        String digits = parts.group("digits");
+        String around = (parts.group("before") + "0" + parts.group("after")).replaceAll("\\p{Z}", "");
+        String signs = around.replaceFirst("\\p{Sc}", "");
+        String unit = around.replaceAll("\\P{Sc}", "");
+        boolean isPlus = signs.contains("+");
+        boolean isCertain = !mayBeCodes
+                || !unit.isEmpty()
+                || (isPlus ? CENTS.matcher(digits).matches() : digits.matches(".*[.,].*"));
+        boolean isCode =
+                (isSettled && !hasAmounts) || digits.replaceAll("\\D", "").length() >= LEAST_PHONE_DIGITS;
+        if (!signs.matches("[-+]?0|0[-+]|\\(0\\)")
+                || (!isCertain && isCode)
+                || !(unit.isEmpty() || currency.isEmpty() || unit.equals(currency))) {
+            return Optional.empty();
+        }
+        Optional<String> json = json(isPlus || signs.equals("0") ? digits : "-" + digits, row, cell);
+        if (json.isPresent()) {
+            currency = unit.isEmpty() ? currency : unit;
+            hasAmounts |= isCertain;
+            hasSignedCodes |= !isCertain;
+        }
+        return json;
+    }
+
+    /** Returns false if the cells so far are not numbers after all, because their signs may be those of codes. */
+    boolean settle() {
+        isSettled = true;
+        return hasAmounts || !hasSignedCodes;
+    }
+
+    Optional<String> currencyWarning() {
+        return Optional.of("the amounts in the column " + column + " become numbers without their " + currency
+                        + "; --text " + ShellWord.of(column) + " keeps the column as text")
+                .filter(warning -> mayBeCodes && !currency.isEmpty());
     }
 
     /** @throws CliException if a cell so far has two meanings */
@@ -117,6 +178,7 @@ final class NumberCells {
                         || endOfDigits(bytes, end + 1, to) < to)) {
             return false;
         }
+        hasAmounts |= first > from;
         out.add(bytes, from, end);
         if (end < to) {
             out.add('.');

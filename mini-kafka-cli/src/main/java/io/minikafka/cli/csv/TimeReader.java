@@ -35,6 +35,15 @@ public record TimeReader(Optional<ZoneId> zone, Optional<DateOrder> order) {
                 .orElseThrow(() -> refusal(time, what.get()));
     }
 
+    /** Reads the timestamp of a record. */
+    public long timestampMs(String text, Supplier<String> what) {
+        long timestampMs = instant(text, what).toEpochMilli();
+        if (timestampMs < 0) {
+            throw CliException.usage(what.get(), "allowed for a timestamp: times from 1970 on");
+        }
+        return timestampMs;
+    }
+
     /** Gives a date the form of ISO 8601. Returns a text of any other form as it is. */
     String withYearFirst(String text, Supplier<String> what) {
         Matcher slashed = YEAR_FIRST_WITH_SLASHES.matcher(text.strip());

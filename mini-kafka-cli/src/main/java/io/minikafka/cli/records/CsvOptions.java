@@ -9,8 +9,14 @@ import io.minikafka.cli.terminal.Choice;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Stack;
 import java.util.stream.Stream;
+import picocli.CommandLine.IParameterConsumer;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 
 /** The options with which {@code produce} reads a table. */
 final class CsvOptions {
@@ -42,6 +48,7 @@ final class CsvOptions {
     @Option(
             names = "--text",
             paramLabel = "COLUMN",
+            parameterConsumer = AnyWord.class,
             description =
                     "Keeps this column as text, even if it has only numbers; '*' means all columns. May be repeated.")
     private List<String> textColumns = List.of();
@@ -49,6 +56,7 @@ final class CsvOptions {
     @Option(
             names = "--null",
             paramLabel = "TEXT",
+            parameterConsumer = AnyWord.class,
             description = "A cell with this text, such as NA, has no value, like a blank one. May be repeated.")
     private List<String> placeholders = List.of();
 
@@ -76,6 +84,21 @@ final class CsvOptions {
             description =
                     "The decimal mark of the table: '.' or ','. Needed if a column has only numbers such as 1,234.")
     private String decimal;
+
+    /** Adds the next word to a list, even if it is {@code --}, which would end the options. */
+    static final class AnyWord implements IParameterConsumer {
+        @Override
+        @SuppressWarnings("JdkObsolete") // the library's type
+        public void consumeParameters(Stack<String> words, ArgSpec option, CommandSpec command) {
+            if (words.isEmpty() || command.optionsMap().containsKey(words.peek())) {
+                throw new ParameterException(
+                        command.commandLine(), ((OptionSpec) option).longestName() + " needs a " + option.paramLabel());
+            }
+            List<String> earlier = option.getValue();
+            option.setValue(
+                    Stream.concat(earlier.stream(), Stream.of(words.pop())).toList());
+        }
+    }
 
     /** Empty unless the input is a table. */
     Optional<CsvSettings> settings() {

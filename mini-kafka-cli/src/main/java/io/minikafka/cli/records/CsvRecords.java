@@ -16,9 +16,12 @@ final class CsvRecords implements RecordSource {
     private final TextInput text;
     private final CsvTable.Typing typing;
     private final RecordTemplate template;
+    private final InputWarnings warnings;
     private boolean isOpen;
 
-    CsvRecords(CsvTable table, TextInput text, CsvTable.Typing typing, RecordTemplate template) {
+    CsvRecords(
+            CsvTable table, TextInput text, CsvTable.Typing typing, RecordTemplate template, InputWarnings warnings) {
+        this.warnings = warnings;
         this.table = table;
         this.text = text;
         this.typing = typing;
@@ -28,11 +31,15 @@ final class CsvRecords implements RecordSource {
     @Override
     public Optional<ProducerRecord<byte[], byte[]>> next() throws IOException {
         try {
-            if (!isOpen) {
+            boolean isFirst = !isOpen;
+            if (isFirst) {
                 isOpen = true;
                 table.open(text, typing);
             }
             Optional<byte[]> json = table.next();
+            if (isFirst && json.isPresent()) {
+                Envelope.requireMeantAsValue(json.get(), place(), warnings);
+            }
             return json.isEmpty() ? Optional.empty() : Optional.of(template.with(null, null, json.get(), List.of()));
         } catch (TextException e) { // the usual advice, --raw, does not apply to a table
             throw new CliException(

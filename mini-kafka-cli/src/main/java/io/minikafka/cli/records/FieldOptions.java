@@ -29,14 +29,14 @@ final class FieldOptions {
             names = "--time-zone",
             paramLabel = "ZONE",
             description =
-                    "The zone of times that name none, such as UTC or Europe/Paris. For --timestamp-field, and for --csv with --schema.")
+                    "The zone of times that name none, such as UTC or Europe/Paris. For timestamps, and for --csv with --schema.")
     private String zone;
 
     @Option(
             names = "--date-order",
             paramLabel = "ORDER",
             description =
-                    "Whether a date such as 01/02/2026 is dmy or mdy. For --timestamp-field, and for --csv with --schema.")
+                    "Whether a date such as 01/02/2026 is dmy or mdy. For timestamps, and for --csv with --schema.")
     private String dateOrder;
 
     boolean givesKey() {

@@ -81,10 +81,6 @@ record FieldRecords(
         String text = lookup.text(timeField, value, place()).orElse("");
         Supplier<String> what = () ->
                 place() + " has \"" + text.substring(0, Math.min(text.length(), SHOWN_CHARS)) + "\" in " + timeField;
-        long timestampMs = times.instant(text, what).toEpochMilli();
-        if (timestampMs < 0) {
-            throw CliException.usage(what.get(), "allowed for a timestamp: times from 1970 on");
-        }
-        return timestampMs;
+        return times.timestampMs(text, what);
     }
 }

@@ -26,7 +26,7 @@ record FormatHint(Lines lines, String name, InputWarnings warnings) implements L
         if (first.matches("[\\[{]|\\[\\s*\\{.*")) {
             warnings.tell(
                     name,
-                    "looks like a JSON document, but each line becomes a record; --json-values reads its values, and --whole writes it as one",
+                    "looks like a JSON document, but each line becomes a record; --json reads exported records, --json-values other values, and --whole writes it as one",
                     "");
         } else if (name.matches("(?i).*\\.[ct]sv") || first.matches(title + "([,;\t]" + title + "){2,}")) {
             warnings.tell(

@@ -72,7 +72,7 @@ final class ImportWarnings {
             hasToldOfSeconds = true;
             warnings.tellAlways(
                     place + " is from " + Instant.ofEpochMilli(timestampMs) + " (" + timestampMs
-                            + " looks like seconds, but timestamps are milliseconds); jq -c '.timestamp *= 1000' converts them");
+                            + " looks like seconds, but timestamps are milliseconds); jq -c '(.timestamp | numbers | select(. > 0)) *= 1000' converts them");
         }
     }
 

@@ -9,9 +9,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -160,7 +160,8 @@ final class InputFormat {
                     table,
                     TextInput.lenient(name, bytes, charset),
                     mayBeProvisional ? CsvTable.Typing.FIRST_PASS : CsvTable.Typing.FIRST_LINES,
-                    template);
+                    template,
+                    warnings);
         };
         return fields.applyTo(rows, (column, value, place) -> table.cell(column), schemas::asKey);
     }
@@ -185,10 +186,10 @@ final class InputFormat {
         return (name, bytes) -> {
             if (json) {
                 InputStream in = raw ? bytes : TextInput.strict(name, bytes, charset);
-                Set<String> decoded = schemas.decodedFields();
                 boolean seeksEdits = !ProduceInput.isSecondPass(bytes);
-                return new JsonRecords(
-                        in, warnings, JsonFields.EXAMPLE, one -> one.record(template, decoded, origin, seeksEdits));
+                var export = new JsonFields.Export(
+                        template, schemas.decodedFields(), origin, fields.times(), seeksEdits, new HashSet<>());
+                return new JsonRecords(in, warnings, JsonFields.EXAMPLE, one -> one.record(export));
             }
             Lines lines = raw
                     ? new LineReader(bytes, RecordSource.MAX_BYTES)

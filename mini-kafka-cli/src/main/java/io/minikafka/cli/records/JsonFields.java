@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.minikafka.cli.csv.TimeReader;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.records.RecordSource.Place;
 import io.minikafka.common.config.Nearest;
@@ -26,7 +27,8 @@ import java.util.Set;
 /** Reads the fields of one record in JSON. The parser stands at the start of the object, and afterwards at its end. */
 final class JsonFields {
     static final String EXAMPLE =
-            "an example of a line: {\"key\":\"k\",\"value\":\"v\",\"headers\":[{\"key\":\"h\",\"value\":\"x\"}]}; --json-values reads plain JSON";
+            "an example of a line: {\"key\":\"k\",\"value\":\"v\",\"headers\":[{\"key\":\"h\",\"value\":\"x\"}]}";
+    private static final String PLAIN_HINT = "--json-values reads plain JSON; " + EXAMPLE;
     private static final String BYTES = "a string, an object, an array, {\"base64\":\"…\"} or null";
     private static final List<String> OF_RECORD = List.of("key", "value", "headers", "timestamp");
     private static final List<String> OF_HEADER = List.of("key", "value");
@@ -37,21 +39,42 @@ final class JsonFields {
 
     private static final Set<String> OF_KCAT = Set.of("tstype", "ts", "broker", "payload");
     private static final int MAX_TOKENS = 2_000_000;
+    private static final int MAX_SHAPES = 100;
     private static final int SHOWN_CHARS = 80;
     private static final JsonFactory WRITERS = new JsonFactory();
 
     private final JsonParser parser;
     private final Place place;
+    private final boolean isFirst;
     private final InputWarnings warnings;
     private final long startByte;
     private final Set<String> givenAsJson = new HashSet<>(); // the paths that have null, an object or an array
+    private final List<String> shape = new ArrayList<>(); // as Envelope describes it
+    private final List<String> losses = new ArrayList<>();
+    private CliException mistake; // the first one whose refusal waits for the end of the record; null if there is none
     private int tokens;
-    private boolean seeksEdits;
+    private Export export; // null for a plain value
     private boolean hasKcatPayload;
     private byte[] kcatPayload;
     private Long kcatTimestamp;
 
-    JsonFields(JsonParser parser, Place place, InputWarnings warnings) {
+    /**
+     * What all records of one pass over an export share.
+     *
+     * @param decoded the fields, such as {@code valueAsJson}, that take the place of a text or of bytes
+     * @param seeksEdits whether the other such fields are compared with the stored bytes, which takes half of the time
+     * @param shapes those that were accepted, so that the names of most records need no checks
+     */
+    record Export(
+            RecordTemplate template,
+            Set<String> decoded,
+            ExportOrigin origin,
+            TimeReader times,
+            boolean seeksEdits,
+            Set<List<String>> shapes) {}
+
+    JsonFields(JsonParser parser, Place place, boolean isFirst, InputWarnings warnings) {
+        this.isFirst = isFirst;
         this.parser = parser;
         this.place = place;
         this.warnings = warnings;
@@ -64,20 +87,18 @@ final class JsonFields {
 
     /** All of the JSON as the value of a record. */
     byte[] plainValue() throws IOException {
-        return json("value", false);
+        byte[] value = json("value", false);
+        if (isFirst) {
+            Envelope.requireMeantAsValue(value, place, warnings);
+        }
+        return value;
     }
 
-    /**
-     * Reads an object of {@code consume --json}.
-     *
-     * @param decoded the fields, such as {@code valueAsJson}, that take the place of a text or of bytes
-     * @param seeksEdits whether the other such fields are compared with the stored bytes, which takes half of the time
-     */
-    ProducerRecord<byte[], byte[]> record(
-            RecordTemplate template, Set<String> decoded, ExportOrigin origin, boolean seeksEdits) throws IOException {
-        this.seeksEdits = seeksEdits;
+    /** Reads an object of {@code consume --json}. */
+    ProducerRecord<byte[], byte[]> record(Export given) throws IOException {
+        export = given;
         if (!parser.hasToken(JsonToken.START_OBJECT)) {
-            throw wrong(place + " is not a JSON object");
+            throw CliException.usage(place + " is not a JSON object", PLAIN_HINT);
         }
         Map<String, byte[]> asJson = new HashMap<>();
         Set<String> names = new LinkedHashSet<>();
@@ -86,15 +107,17 @@ final class JsonFields {
         Long timestamp = null;
         List<Header> headers = List.of();
         while (toNextField("", names)) {
+            shape.add(parser.currentName());
             switch (parser.currentName()) {
                 case "key" -> key = bytes("key");
                 case "value" -> value = bytes("value");
                 case "timestamp" -> timestamp = timestamp();
-                case "headers" -> headers = headers(names.contains("tstype"));
-                case "partition" -> origin.seePartition(parser.skipChildren().getValueAsInt(-1));
+                case "headers" -> headers = headers(names.contains("broker"));
+                case "partition" ->
+                    export.origin.seePartition(parser.skipChildren().getValueAsInt(-1));
                 case "transaction", "truncated" -> requireWholeAndCommitted();
-                case "keyAsJson" -> asJson.put("key", decodedForm(decoded, key));
-                case "valueAsJson" -> asJson.put("value", decodedForm(decoded, value));
+                case "keyAsJson" -> asJson.put("key", decodedForm(key));
+                case "valueAsJson" -> asJson.put("value", decodedForm(value));
                 default -> readOther(names);
             }
         }
@@ -104,15 +127,31 @@ final class JsonFields {
             names.removeAll(OF_KCAT);
             names.add("value");
         }
-        key = chosen("key", key, asJson.get("key"), names, decoded);
-        value = chosen("value", value, asJson.get("value"), names, decoded);
-        names.removeAll(OF_ORIGIN);
-        nameUnknown("", names, OF_RECORD);
-        if (!names.contains("value") && value == null) {
-            throw wrong(
-                    place + ".value is missing; allowed: " + BYTES + ", which deletes the key in a compacted topic");
+        key = chosen("key", key, asJson.get("key"), names);
+        value = chosen("value", value, asJson.get("value"), names);
+        if (mistake != null || !export.shapes.contains(shape)) {
+            checkShape(names, key, value);
         }
-        return template.with(timestamp, key, value, headers);
+        return export.template.with(timestamp, key, value, headers);
+    }
+
+    /** The order matters: each refusal has advice that would be wrong for the cases before it. */
+    private void checkShape(Set<String> names, byte[] key, byte[] value) {
+        Envelope.requireNone(shape, key, value, place);
+        boolean isExported = names.removeAll(OF_ORIGIN);
+        findUnknown("", names, OF_RECORD);
+        if (mistake != null) {
+            throw mistake;
+        }
+        if (!names.contains("value") && value == null) {
+            throw CliException.usage(
+                    place + ".value is missing; allowed: " + BYTES + ", which deletes the key in a compacted topic",
+                    isExported ? EXAMPLE : PLAIN_HINT);
+        }
+        losses.forEach(cause -> warnings.requireMeant(place.toString(), cause));
+        if (export.shapes.size() < MAX_SHAPES && shape.size() < MAX_SHAPES) {
+            export.shapes.add(shape);
+        }
     }
 
     /** Streams and downloads mark what is no record, or lacks its content. Other programs may use these names for something else. */
@@ -125,9 +164,9 @@ final class JsonFields {
         }
     }
 
-    /** {@code kcat -J} has other names for the value and the timestamp, which follow its field {@code tstype}. */
+    /** {@code kcat -J} has other names for the value and the timestamp, which follow its field {@code tstype} or {@code broker}. */
     private void readOther(Set<String> names) throws IOException {
-        boolean isOfKcat = names.contains("tstype") && !names.contains("value");
+        boolean isOfKcat = (names.contains("tstype") || names.contains("broker")) && !names.contains("value");
         if (isOfKcat && parser.currentName().equals("payload")) {
             hasKcatPayload = true;
             kcatPayload = bytes("payload");
@@ -139,8 +178,8 @@ final class JsonFields {
     }
 
     /** Reads a field such as {@code valueAsJson}. Null if it is neither encoded nor comparable with the stored bytes. */
-    private byte[] decodedForm(Set<String> decoded, byte[] stored) throws IOException {
-        if (decoded.contains(parser.currentName()) || (seeksEdits && PlainJson.mayBe(stored))) {
+    private byte[] decodedForm(byte[] stored) throws IOException {
+        if (export.decoded.contains(parser.currentName()) || (export.seeksEdits && PlainJson.mayBe(stored))) {
             return json(parser.currentName(), false);
         }
         parser.skipChildren();
@@ -148,16 +187,16 @@ final class JsonFields {
     }
 
     /** Chooses between the stored and the decoded form of the key or value, and warns if an edit of the decoded one may be lost. */
-    private byte[] chosen(String part, byte[] stored, byte[] asJson, Set<String> names, Set<String> decoded) {
+    private byte[] chosen(String part, byte[] stored, byte[] asJson, Set<String> names) {
         String field = part + "AsJson";
         if (!names.contains(field) || givenAsJson.contains(part)) {
             return stored;
         }
         boolean isPlain = !names.contains(part + "SchemaId") && PlainJson.mayBe(stored);
-        if (decoded.contains(field) && !isPlain) {
+        if (export.decoded.contains(field) && !isPlain) {
             return asJson;
         }
-        if (seeksEdits && stored != null && !(isPlain && PlainJson.isSame(stored, asJson))) {
+        if (export.seeksEdits && stored != null && !(isPlain && PlainJson.isSame(stored, asJson))) {
             String lost = "has " + field + ", but " + part + " is written, so edits of " + field + " are lost; ";
             if (isPlain) { // the two differ
                 warnings.requireMeant(
@@ -174,10 +213,16 @@ final class JsonFields {
         if (parser.hasToken(JsonToken.VALUE_NULL)) {
             return null;
         }
+        if (parser.hasToken(JsonToken.VALUE_STRING)) {
+            String text = parser.getText();
+            return export.times.timestampMs(text, () -> place + ".timestamp is \"" + shown(text) + '"');
+        }
         if (!parser.hasToken(JsonToken.VALUE_NUMBER_INT)
                 || parser.getNumberType() == JsonParser.NumberType.BIG_INTEGER
                 || parser.getLongValue() < -1) {
-            throw notAllowed(parser.currentName(), "the milliseconds since 1970 as an integer, or -1 for now");
+            throw notAllowed(
+                    parser.currentName(),
+                    "the milliseconds since 1970 as an integer, a time as a string, or -1 for now");
         }
         return parser.getLongValue() < 0 ? null : parser.getLongValue();
     }
@@ -189,8 +234,14 @@ final class JsonFields {
                 String path = "headers[" + headers.size() + "]";
                 headers.add(isOfKcat && parser.hasToken(JsonToken.VALUE_STRING) ? headerOfKcat(path) : header(path));
             }
+        } else if (parser.hasToken(JsonToken.START_OBJECT)) {
+            while (next() != JsonToken.END_OBJECT) {
+                String name = parser.currentName();
+                next();
+                headers.add(new Header(name, bytes("headers." + shown(name))));
+            }
         } else if (!parser.hasToken(JsonToken.VALUE_NULL)) {
-            throw notAllowed("headers", "an array");
+            throw notAllowed("headers", "an array or an object");
         }
         return headers;
     }
@@ -215,14 +266,19 @@ final class JsonFields {
             switch (parser.currentName()) {
                 case "key" -> key = string(path + ".key");
                 case "value" -> value = bytes(path + ".value");
-                default -> parser.skipChildren();
+                default -> {
+                    shape.add("headers." + parser.currentName());
+                    parser.skipChildren();
+                }
             }
         }
-        nameUnknown("headers.", names, OF_HEADER);
-        if (key == null) {
-            throw wrong(place + "." + path + ".key is missing; allowed: a string");
+        if (names.size() > 2 || key == null || value == null) {
+            findUnknown("headers.", names, OF_HEADER);
         }
-        return new Header(key, value);
+        if (key == null) {
+            refuseLater(wrong(place + "." + path + ".key is missing; allowed: a string"));
+        }
+        return new Header(key == null ? "" : key, value);
     }
 
     /** Moves to the value of the next field, and adds its name. Returns false at the end of the object. */
@@ -238,17 +294,16 @@ final class JsonFields {
     }
 
     /** A misspelling of a missing field is a mistake, which would lose its content. Other programs may add fields of their own, which the user can leave out. */
-    private void nameUnknown(String prefix, Set<String> names, List<String> known) {
+    private void findUnknown(String prefix, Set<String> names, List<String> known) {
         for (String name : names) {
             if (!known.contains(name)) {
                 String unknown = "has the unknown field " + prefix + shown(name);
                 Optional<String> meant = Nearest.setting(name, known)
                         .filter(similar -> !names.contains(similar) && !isOtherWord(name, similar));
                 if (meant.isPresent()) {
-                    throw CliException.usage(place + " " + unknown, "did you mean " + meant.get() + "?");
+                    refuseLater(CliException.usage(place + " " + unknown, "did you mean " + meant.get() + "?"));
                 }
-                warnings.requireMeant(
-                        place.toString(), unknown + ", which is not written; known: " + String.join(", ", known));
+                losses.add(unknown + ", which is not written; known: " + String.join(", ", known));
             }
         }
     }
@@ -274,8 +329,19 @@ final class JsonFields {
             }
             case VALUE_STRING -> utf8(path, parser.getText());
             case START_OBJECT, START_ARRAY -> json(path, true);
-            default -> throw notAllowed(path, BYTES);
+            default -> {
+                refuseLater(
+                        CliException.usage(
+                                notAllowed(path, BYTES).getMessage(),
+                                "jq -cs 'flatten[] | (.key, .value, (.headers | ..) | numbers, booleans) |= tostring' FILE makes text of it"));
+                yield null;
+            }
         };
+    }
+
+    /** The rest of the record may show that it is an envelope, for which there is better advice. */
+    private void refuseLater(CliException refusal) {
+        mistake = mistake == null ? refusal : mistake;
     }
 
     /** The JSON text without white space, with each number as it is written; or the bytes of {@code {"base64":"…"}}. */
@@ -283,6 +349,8 @@ final class JsonFields {
         StringWriter text = new StringWriter();
         try (JsonGenerator out = WRITERS.createGenerator(text)) {
             int depth = 0;
+            int marks = shape.size();
+            boolean mayBeWrapper = mayBeBase64;
             do {
                 JsonToken token = depth == 0 ? parser.currentToken() : next();
                 if (mayBeBase64
@@ -290,6 +358,9 @@ final class JsonFields {
                         && token == JsonToken.FIELD_NAME
                         && parser.currentName().equals("base64")) {
                     return base64(path);
+                }
+                if (mayBeWrapper && depth == 1 && !token.isStructEnd()) {
+                    mayBeWrapper = markWrapper(token, marks);
                 }
                 if (token.isNumeric()) {
                     out.writeNumber(parser.getText());
@@ -301,6 +372,19 @@ final class JsonFields {
         }
         givenAsJson.add(path);
         return utf8(path, text.toString());
+    }
+
+    /** Adds a field of a key or value to the shape. If no wrapper has it, cuts the shape back to {@code marks} and returns false. */
+    private boolean markWrapper(JsonToken token, int marks) throws IOException {
+        String name = parser.currentName();
+        if (name == null || !Envelope.WRAPPER_FIELDS.contains(name)) {
+            shape.subList(marks, shape.size()).clear();
+            return false;
+        }
+        if (token != JsonToken.FIELD_NAME) {
+            shape.add(Envelope.mark(name, parser.getText()));
+        }
+        return true;
     }
 
     private byte[] base64(String path) throws IOException {

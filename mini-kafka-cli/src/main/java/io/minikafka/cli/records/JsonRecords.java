@@ -58,7 +58,7 @@ final class JsonRecords implements RecordSource {
                 return Optional.empty();
             }
             isInRecord = true;
-            ProducerRecord<byte[], byte[]> record = reading.of(new JsonFields(parser, place, warnings));
+            ProducerRecord<byte[], byte[]> record = reading.of(new JsonFields(parser, place, count == 1, warnings));
             lastLineOfRecord = parser.currentTokenLocation().getLineNr();
             return Optional.of(record);
         } catch (JsonProcessingException e) {

@@ -173,7 +173,7 @@ final class CsvInputTest {
 
     @Test
     void anotherEncodingMustBeNamed() throws IOException {
-        byte[] table = "a\n5 €".getBytes(Charset.forName("windows-1252"));
+        byte[] table = "a\nin €".getBytes(Charset.forName("windows-1252"));
 
         assertThatThrownBy(() -> values(table, ""))
                 .hasMessage("input is not UTF-8 in line 2; save it as UTF-8 without zero bytes");
@@ -181,7 +181,7 @@ final class CsvInputTest {
                 .hasMessageStartingWith("input is not UTF-8 in line 1");
         assertThat(values("Köln\na,b\n1,\"\0\"".getBytes(StandardCharsets.ISO_8859_1), "", CONSENT))
                 .isEqualTo("{'a':1,'b':'\\u0000'}");
-        assertThat(values(table, "--encoding windows-1252")).isEqualTo("{'a':'5 €'}");
+        assertThat(values(table, "--encoding windows-1252")).isEqualTo("{'a':'in €'}");
     }
 
     @Test

@@ -198,7 +198,7 @@ final class InputFormatTest {
             5                                               | line 3 is not a JSON object
             [{"value":"v"},[1]]                             | record 2 is not a JSON object
             [{"value":"v"}                                  | line 3: not JSON: the input ends before
-            {"value":"v","headers":{}}                      | line 3.headers is an object
+            {"value":"v","headers":"h"}                     | line 3.headers is "h"
             {"value":"v","headers":[{"value":"x"}]}         | line 3.headers[0].key is missing
             {"value":"v","headers":[{"key":"h","vaule":1}]} | line 3 has the unknown field headers.vaule
             {"value":"v","timestamp":"2026-01-01"}          | line 3.timestamp is "2026-01-01"
