@@ -372,6 +372,10 @@ public final class MiniKafkaConsumer<K, V> implements Consumer<K, V> {
         }
     }
 
+    Map<TopicPartition, Long> highWatermarks(String topic, Duration timeout) {
+        return inside(() -> parts.queries.highWatermarks(topic, timeout));
+    }
+
     PartitionProgress progress(TopicPartition partition) {
         return inside(() -> parts.partitions.get(partition).progress);
     }

@@ -61,11 +61,17 @@ final class OffsetClient {
      */
     CompletableFuture<Map<TopicPartition, ListOffsets.Found>> list(
             Collection<ListOffsets.Partition> asked, long deadlineNanos) {
+        return list(asked, isolationLevel, deadlineNanos);
+    }
+
+    CompletableFuture<Map<TopicPartition, ListOffsets.Found>> list(
+            Collection<ListOffsets.Partition> asked, IsolationLevel isolation, long deadlineNanos) {
         Map<TopicPartition, ListOffsets.Partition> byPartition = new LinkedHashMap<>();
         asked.forEach(one -> byPartition.put(one.partition, one));
         return retrier.run(
                 "asking for offsets of " + byPartition.keySet(),
-                () -> leaders.group(byPartition.keySet()).thenCompose(byLeader -> listOnce(byLeader, byPartition)),
+                () -> leaders.group(byPartition.keySet())
+                        .thenCompose(byLeader -> listOnce(byLeader, byPartition, isolation)),
                 failure -> refresh(failure, byPartition.keySet()),
                 deadlineNanos);
     }
@@ -131,11 +137,13 @@ final class OffsetClient {
     }
 
     private CompletableFuture<Map<TopicPartition, ListOffsets.Found>> listOnce(
-            Map<Integer, List<TopicPartition>> byLeader, Map<TopicPartition, ListOffsets.Partition> asked) {
+            Map<Integer, List<TopicPartition>> byLeader,
+            Map<TopicPartition, ListOffsets.Partition> asked,
+            IsolationLevel isolation) {
         List<CompletableFuture<ListOffsets.Result>> answers = new ArrayList<>();
         byLeader.forEach((leader, partitions) -> {
             ListOffsets.Request request = new ListOffsets.Request(
-                    isolationLevel, partitions.stream().map(asked::get).collect(Collectors.toList()));
+                    isolation, partitions.stream().map(asked::get).collect(Collectors.toList()));
             answers.add(client.connection(leader).thenCompose(connection -> client.call(connection, request)));
         });
         return CompletableFuture.allOf(answers.toArray(new CompletableFuture<?>[0]))

@@ -1,5 +1,6 @@
 package io.minikafka.consumer;
 
+import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.OffsetAndMetadata;
 import io.minikafka.common.PartitionInfo;
 import io.minikafka.common.TopicPartition;
@@ -86,6 +87,31 @@ final class Queries {
     Map<TopicPartition, Long> endOffsets(Collection<TopicPartition> partitions, Duration timeout) {
         Map<TopicPartition, Long> ends = bounds(partitions, ListOffsets.LATEST, timeout);
         ends.forEach((partition, end) -> assigned.find(partition).ifPresent(state -> state.progress.endOffset = end));
+        return ends;
+    }
+
+    /**
+     * The high watermarks of the partitions that a topic has now, whatever the isolation level is. It is -1 for a partition whose
+     * topic was replaced since the consumer has read it.
+     */
+    Map<TopicPartition, Long> highWatermarks(String topic, Duration timeout) {
+        Cluster cluster =
+                ask("asking for " + topic, timeout, deadline -> network.describe(List.of(topic), false, deadline));
+        List<ListOffsets.Partition> asked = new ArrayList<>();
+        for (PartitionInfo info :
+                cluster.topic(topic).map(Cluster.Topic::partitions).orElse(List.of())) {
+            TopicPartition partition = new TopicPartition(topic, info.partition());
+            Optional<String> topicId = assigned.find(partition).flatMap(PartitionState::topicId);
+            asked.add(new ListOffsets.Partition(partition, topicId, ListOffsets.LATEST));
+        }
+        Map<TopicPartition, Long> ends = new HashMap<>();
+        if (!asked.isEmpty()) {
+            ask(
+                            "asking for the end of " + topic,
+                            timeout,
+                            deadline -> network.offsets.list(asked, IsolationLevel.READ_UNCOMMITTED, deadline))
+                    .forEach((partition, found) -> ends.put(partition, found.offset));
+        }
         return ends;
     }
 

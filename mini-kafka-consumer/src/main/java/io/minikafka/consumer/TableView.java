@@ -7,15 +7,22 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.serialization.Deserializer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,25 +33,37 @@ import org.slf4j.LoggerFactory;
  * needs no group. If a key is in several partitions, as after the topic has grown, its record with the latest timestamp counts.
  * For that, a deleted key stays in memory for one to two hours.
  *
- * <p>The table waits out an outage of the brokers, and keeps its values meanwhile. It fails rather than have wrong values: at an
+ * <p>The table waits out an outage of the brokers, also at its start, and keeps its values meanwhile. It fails rather than have wrong values: at an
  * unreadable record, if the topic is deleted, or if records are deleted before it has read them.
  *
- * <p>Threads: any thread may call the methods. The table reads, and completes its futures, on a daemon thread of its own.
+ * <p>Threads: any thread may call the methods. The table reads, runs the callbacks and completes its futures on a daemon thread of
+ * its own. Code that runs there must not wait for one of these futures.
  */
 @NullMarked
 public final class TableView<K, V> implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(TableView.class);
     private static final Duration TICK = Duration.ofMillis(100);
     private static final Duration PARTITIONS_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration ENDS_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration TOMBSTONE_TIME = Duration.ofHours(1);
 
     private final MiniKafkaConsumer<K, V> consumer;
     private final String topic;
     private final Thread reader;
     private final Map<K, Row<V>> rows = new ConcurrentHashMap<>(); // written by the reader
-    private final Map<TopicPartition, Long> endsAtStart = new HashMap<>(); // of the reader
+    private final Map<TopicPartition, Long> ends = new HashMap<>(); // of the reader; empty until known for catchingUp
+    private final List<BiConsumer<? super K, Optional<V>>> callbacks = new ArrayList<>(); // of the reader
+    private final Queue<BiConsumer<? super K, Optional<V>>> newCallbacks = new ConcurrentLinkedQueue<>();
+    /** Shared by the refreshes that the reader has not begun; null without any. */
+    private final AtomicReference<@Nullable CompletableFuture<@Nullable Void>> requested = new AtomicReference<>();
+
     private final CompletableFuture<@Nullable Void> loaded = new CompletableFuture<>();
     private final CompletableFuture<@Nullable Void> stopped = new CompletableFuture<>();
+    private volatile boolean isClosing;
+    private @Nullable CompletableFuture<@Nullable Void> catchingUp =
+            loaded; // of the reader; the refresh that it has begun
+    private boolean isDue = true; // of the reader; whether to ask the brokers at once
+    private long askedNanos; // of the reader
     private int timesMissing; // of the reader
     private long sweptNanos = System.nanoTime(); // of the reader
 
@@ -76,6 +95,31 @@ public final class TableView<K, V> implements AutoCloseable {
         return loaded.copy();
     }
 
+    /**
+     * Completes when the table has all records that were acknowledged with {@code acks=all} before this call, and the callbacks have
+     * seen them. It waits for open transactions and outages to end, and fails if the table stops.
+     */
+    public CompletableFuture<@Nullable Void> refresh() {
+        CompletableFuture<@Nullable Void> own = new CompletableFuture<>();
+        CompletableFuture<@Nullable Void> shared = requested.compareAndExchange(null, own);
+        if (shared != null) {
+            return shared.copy();
+        }
+        consumer.wakeup();
+        return own.copy();
+    }
+
+    /**
+     * Calls {@code callback} with each entry of the loaded table, and then with each later change, which is empty for a deleted key.
+     * If it throws, the table stops.
+     *
+     * @return completes when the callback has seen the entries
+     */
+    public CompletableFuture<@Nullable Void> listen(BiConsumer<? super K, Optional<V>> callback) {
+        newCallbacks.add(Objects.requireNonNull(callback, "the callback is null"));
+        return refresh();
+    }
+
     /** Completes when the table is closed, or fails with the reason why it has stopped. */
     public CompletableFuture<@Nullable Void> stopped() {
         return stopped.copy();
@@ -87,6 +131,7 @@ public final class TableView<K, V> implements AutoCloseable {
      * @throws IllegalStateException before the table has loaded, and after it has stopped, with the failure as the cause
      */
     public Optional<V> get(K key) {
+        Objects.requireNonNull(key, "the key is null; a table has no such key");
         return Optional.ofNullable(currentRows().get(key)).map(row -> row.value);
     }
 
@@ -101,6 +146,7 @@ public final class TableView<K, V> implements AutoCloseable {
     /** Stops reading, and waits for the table's thread unless it is called there. */
     @Override
     public void close() {
+        isClosing = true;
         consumer.wakeup();
         if (!Thread.currentThread().equals(reader)) {
             stopped.exceptionally(failure -> null).join();
@@ -120,55 +166,87 @@ public final class TableView<K, V> implements AutoCloseable {
 
     private void run() {
         try (consumer) {
-            while (true) {
-                assignNewPartitions();
-                long endNanos = System.nanoTime() + PARTITIONS_INTERVAL.toNanos();
-                while (System.nanoTime() - endNanos < 0) {
-                    read();
+            while (!isClosing) {
+                try {
+                    step();
+                } catch (WakeupException e) {
+                    isDue = true;
                 }
             }
-        } catch (WakeupException closed) {
-            stopped.complete(null);
-            loaded.cancel(false);
         } catch (NoOffsetForPartitionException e) { // the consumer drops its positions only for this reason
             fail(new BrokerException(ErrorCode.UNKNOWN_TOPIC_ID, "topic " + topic + " was deleted and created again"));
         } catch (Throwable t) {
             fail(t);
+        }
+        stopped.complete(null);
+        failWaiting(new CancellationException("the table of topic " + topic + " was closed"));
+    }
+
+    private void step() {
+        if (catchingUp == null) {
+            catchingUp = requested.getAndSet(null);
+            isDue |= catchingUp != null;
+        }
+        if (isDue || System.nanoTime() - askedNanos > PARTITIONS_INTERVAL.toNanos()) {
+            askBrokers();
+            askedNanos = System.nanoTime();
+            isDue = false;
+        }
+        if (!ends.isEmpty() && ends.keySet().stream().allMatch(this::hasReachedEnd)) {
+            ends.clear();
+            loaded.complete(null);
+            startNewCallbacks();
+            catchingUp.complete(null);
+            catchingUp = null;
+        } else if (consumer.assignment().isEmpty()) {
+            isDue = true;
+        } else {
+            read();
+        }
+    }
+
+    /** Finds new partitions, and the ends that a refresh waits for. */
+    private void askBrokers() {
+        try {
+            assignNewPartitions();
+            if (catchingUp != null) {
+                // Committed records may follow an open transaction. An end moves back if a broker has lost records.
+                Map<TopicPartition, Long> found = consumer.highWatermarks(topic, ENDS_TIMEOUT);
+                if (consumer.assignment().containsAll(found.keySet())
+                        && !found.containsValue(PartitionProgress.UNKNOWN)) {
+                    found.forEach((partition, end) -> ends.merge(partition, end, Math::min));
+                }
+            }
+        } catch (BrokerException e) {
+            if (!e.retriable() || timesMissing > 1) {
+                throw e;
+            }
         }
     }
 
     private void assignNewPartitions() {
         Set<TopicPartition> before = consumer.assignment();
         Set<TopicPartition> all = new HashSet<>(before);
-        try {
-            List<PartitionInfo> found = consumer.partitionsFor(topic);
-            found.forEach(info -> all.add(new TopicPartition(topic, info.partition())));
-            timesMissing = found.isEmpty() ? timesMissing + 1 : 0;
-        } catch (BrokerException e) {
-            if (before.isEmpty() || !e.retriable()) {
-                throw e;
-            }
-        }
-        if (all.isEmpty() || timesMissing > 1) { // a single answer may come from a broker whose metadata lags
+        List<PartitionInfo> found = consumer.partitionsFor(topic);
+        found.forEach(info -> all.add(new TopicPartition(topic, info.partition())));
+        timesMissing = found.isEmpty() ? timesMissing + 1 : 0;
+        if (timesMissing > 1) { // a single answer may come from a broker whose metadata lags
             throw new BrokerException(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "topic " + topic + " does not exist");
         }
-        consumer.assign(all);
-        all.removeAll(before);
-        if (!all.isEmpty()) {
+        if (all.size() > before.size()) {
+            consumer.assign(all);
+            all.removeAll(before);
             consumer.seekToBeginning(all);
         }
     }
 
     private void read() {
         try {
-            consumer.poll(loaded.isDone() ? PARTITIONS_INTERVAL : TICK).forEach(this::apply);
+            consumer.poll(catchingUp == null ? PARTITIONS_INTERVAL : TICK).forEach(this::apply);
         } catch (RecordDeserializationException e) {
             if (!BrokerException.of(e.getCause()).retriable()) { // else the schema registry did not answer
                 throw e;
             }
-        }
-        if (!loaded.isDone() && consumer.assignment().stream().allMatch(this::isLoaded)) {
-            loaded.complete(null);
         }
         if (loaded.isDone() && System.nanoTime() - sweptNanos > TOMBSTONE_TIME.toNanos()) {
             rows.values().removeIf(row -> row.value == null && row.readNanos - sweptNanos < 0);
@@ -176,11 +254,16 @@ public final class TableView<K, V> implements AutoCloseable {
         }
     }
 
-    /** The end is the high watermark, because committed records may follow an open transaction. */
-    private boolean isLoaded(TopicPartition partition) {
-        PartitionProgress progress = consumer.progress(partition);
-        long end = progress.highWatermark;
-        return end != PartitionProgress.UNKNOWN && progress.position >= endsAtStart.merge(partition, end, Math::min);
+    private boolean hasReachedEnd(TopicPartition partition) {
+        return consumer.progress(partition).position >= ends.get(partition);
+    }
+
+    private void startNewCallbacks() {
+        while (!newCallbacks.isEmpty()) {
+            BiConsumer<? super K, Optional<V>> callback = newCallbacks.remove();
+            toMap().forEach((key, value) -> callback.accept(key, Optional.of(value)));
+            callbacks.add(callback);
+        }
     }
 
     /** A tombstone is kept, because an older value may still come from another partition. */
@@ -193,13 +276,23 @@ public final class TableView<K, V> implements AutoCloseable {
         Row<V> before = rows.get(key);
         if (before == null || before.partition == record.partition() || before.timestamp <= record.timestamp()) {
             rows.put(key, new Row<>(record));
+            if (record.value() != null || (before != null && before.value != null)) {
+                callbacks.forEach(callback -> callback.accept(key, Optional.ofNullable(record.value())));
+            }
         }
     }
 
     private void fail(Throwable cause) {
         LOG.error("the table of topic {} has stopped", topic, cause);
         stopped.completeExceptionally(cause);
-        loaded.completeExceptionally(cause);
+        failWaiting(cause);
+    }
+
+    /** Leaves a failed future for later refreshes. */
+    private void failWaiting(Throwable cause) {
+        Stream.of(catchingUp, requested.updateAndGet(next -> next == null ? new CompletableFuture<>() : next))
+                .filter(Objects::nonNull)
+                .forEach(waiting -> waiting.completeExceptionally(cause));
     }
 
     private static final class Row<V> {

@@ -1,20 +1,32 @@
 package io.minikafka.it.clients;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.minikafka.admin.MiniKafkaAdmin;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.serialization.ByteArrayDeserializer;
 import io.minikafka.common.serialization.Deserializer;
 import io.minikafka.common.serialization.StringDeserializer;
 import io.minikafka.consumer.RecordDeserializationException;
 import io.minikafka.consumer.TableView;
+import io.minikafka.it.TestBroker;
 import io.minikafka.producer.Producer;
 import io.minikafka.producer.ProducerRecord;
+import io.minikafka.testing.FreePorts;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -118,6 +130,99 @@ final class TableViewTest extends RunningBroker {
     }
 
     @Test
+    void afterARefreshEachThreadReadsItsOwnWrite() throws Exception {
+        try (var table = open(TEXT);
+                var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            List<Callable<Void>> writers = new ArrayList<>();
+            for (String key : List.of("tea", "cake", "milk")) {
+                writers.add(() -> {
+                    for (int price = 0; price < 50; price++) {
+                        put(key.length() % 2, price, key, "" + price);
+                        table.refresh().get();
+                        assertThat(table.get(key)).hasValue("" + price);
+                    }
+                    return null;
+                });
+            }
+
+            for (var writer : threads.invokeAll(writers)) {
+                writer.get();
+            }
+        }
+    }
+
+    @Test
+    void aRefreshCoversANewPartitionAndWaitsForATransaction() throws Exception {
+        try (var table = open(TEXT);
+                var other = new MiniKafkaAdmin(clients.settings());
+                var transactional = clients.producer("transactional.id", "slow")) {
+            table.loaded().get();
+            other.createPartitions("prices", 3).join();
+            put(2, 1, "milk", "1");
+            assertThat(table.refresh().thenApply(none -> table.toMap()).get()).isEqualTo(Map.of("milk", "1"));
+
+            transactional.initTransactions();
+            transactional.beginTransaction();
+            transactional.send(new ProducerRecord<>("prices", 0, "cake", "5")).join();
+            put(0, 1, "tea", "2");
+            var refreshed = table.refresh().thenApply(none -> table.toMap());
+            assertThatThrownBy(() -> refreshed.get(200, MILLISECONDS)).isInstanceOf(TimeoutException.class);
+            transactional.commitTransaction();
+
+            assertThat(refreshed.get()).isEqualTo(Map.of("milk", "1", "cake", "5", "tea", "2"));
+        }
+    }
+
+    @Test
+    void aRefreshFailsIfTheTopicWasReplaced() throws Exception {
+        put(0, 1, "tea", "2");
+        try (var table = open(TEXT)) {
+            table.loaded().get();
+            admin.deleteTopic("prices");
+            admin.createTopic("prices", 2, Map.of());
+
+            assertThatThrownBy(table.refresh()::get).hasMessageContaining("topic prices");
+        }
+    }
+
+    @Test
+    void aCallbackGetsTheEntriesAndThenEachChange() throws Exception {
+        List<String> seen = new CopyOnWriteArrayList<>();
+        put(0, 1, "tea", "1");
+        put(0, 2, "tea", "2");
+        try (var table = open(TEXT)) {
+            table.listen((key, value) -> {
+                        assertThat(table.get(key)).isEqualTo(value);
+                        seen.add(key + "=" + value.orElse("deleted"));
+                    })
+                    .get();
+
+            put(1, 1, "tea", "older than in the other partition");
+            put(0, 3, "never there", null);
+            put(0, 3, "tea", "3");
+            put(0, 4, "tea", null);
+            table.refresh().get();
+
+            assertThat(seen).containsExactly("tea=2", "tea=3", "tea=deleted");
+        }
+    }
+
+    @Test
+    void aCallbackThatThrowsStopsTheTable() {
+        RuntimeException failure = new BrokerException(ErrorCode.REQUEST_TIMED_OUT, "of another client");
+        put(0, 1, "tea", "2");
+        try (var table = open(TEXT)) {
+            var listening = table.listen((key, value) -> {
+                throw failure;
+            });
+
+            for (var future : List.of(listening, table.stopped(), table.refresh())) {
+                assertThatThrownBy(future::get).hasCause(failure);
+            }
+        }
+    }
+
+    @Test
     void anUnreadableRecordStopsTheTable() throws Exception {
         try (var table = open((topic, data) -> Integer.valueOf(TEXT.deserialize(topic, data)))) {
             table.loaded().get();
@@ -155,6 +260,23 @@ final class TableViewTest extends RunningBroker {
     }
 
     @Test
+    void waitsForABrokerThatIsNotThereYet() throws Exception {
+        String port = FreePorts.choose(1).get(0).toString();
+        var settings = new Clients("127.0.0.1:" + port).settings("default.api.timeout.ms", "100");
+        put(0, 1, "tea", "2");
+        broker.close();
+
+        try (var table = TableView.open(settings, "prices", TEXT, TEXT)) {
+            assertThatThrownBy(() -> table.loaded().get(1, SECONDS)).isInstanceOf(TimeoutException.class);
+            broker = TestBroker.start(folder.resolve("data"), "port=" + port, "offsets.topic.num.partitions=1");
+
+            table.loaded().get();
+            assertThat(table.toMap()).isEqualTo(Map.of("tea", "2"));
+            assertThatThrownBy(() -> table.get(null)).hasMessageContaining("the key is null");
+        }
+    }
+
+    @Test
     void closeEndsALoadThatWaitsForABroker() {
         broker.close();
         var table = open(TEXT);
@@ -163,6 +285,7 @@ final class TableViewTest extends RunningBroker {
 
         assertThat(table.stopped()).isCompleted();
         assertThatThrownBy(table.loaded()::join).hasCauseInstanceOf(CancellationException.class);
+        assertThatThrownBy(table.refresh()::join).hasCauseInstanceOf(CancellationException.class);
         assertThatThrownBy(table::toMap).hasMessageContaining("has stopped");
     }
 }
