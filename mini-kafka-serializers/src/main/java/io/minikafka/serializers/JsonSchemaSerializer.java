@@ -6,9 +6,12 @@ import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SchemaRegistryConfig;
 import com.networknt.schema.SpecificationVersion;
+import com.networknt.schema.regex.RegularExpression;
+import io.minikafka.common.formats.BreadthFirstSearch;
 import io.minikafka.common.formats.EcmaPattern;
 import io.minikafka.common.formats.JsonMappers;
 import io.minikafka.common.formats.SchemaType;
+import io.minikafka.common.formats.Steps;
 import io.minikafka.common.formats.WireFormat;
 import io.minikafka.common.schema.SchemaVersion;
 import io.minikafka.common.serialization.SchemaSettings;
@@ -28,8 +31,7 @@ import java.util.stream.Collectors;
 public final class JsonSchemaSerializer<T> extends SchemaSerializer<T> {
     private static final int MAX_REASONS = 5;
     private static final SchemaRegistryConfig CONFIG = SchemaRegistryConfig.builder()
-            .regularExpressionFactory(
-                    regex -> Pattern.compile(EcmaPattern.toJava(regex)).asPredicate()::test)
+            .regularExpressionFactory(JsonSchemaSerializer::compile)
             .build();
 
     private final ObjectMapper mapper;
@@ -51,7 +53,12 @@ public final class JsonSchemaSerializer<T> extends SchemaSerializer<T> {
 
     @Override
     byte[] encode(T data) throws IOException {
-        return mapper.writeValueAsString(data).getBytes(StandardCharsets.UTF_8);
+        String json = mapper.writeValueAsString(data);
+        byte[] encoded = json.getBytes(StandardCharsets.UTF_8);
+        if (!json.equals(new String(encoded, StandardCharsets.UTF_8))) {
+            throw new SerializationException("a text has half of a surrogate pair, which UTF-8 cannot encode");
+        }
+        return encoded;
     }
 
     @Override
@@ -73,6 +80,17 @@ public final class JsonSchemaSerializer<T> extends SchemaSerializer<T> {
                 throw new SerializationException("it does not satisfy schema " + version + ": " + reasons);
             }
             return WireFormat.write(version.id, encoded);
+        };
+    }
+
+    private static RegularExpression compile(String regex) {
+        Pattern pattern = Pattern.compile(EcmaPattern.toJava(regex));
+        return text -> {
+            try {
+                return pattern.matcher(text).find();
+            } catch (StackOverflowError e) { // a group that repeats about a thousand times
+                return BreadthFirstSearch.finds(pattern.pattern(), text, new Steps(Integer.MAX_VALUE));
+            }
         };
     }
 

@@ -1,7 +1,5 @@
-package io.minikafka.formats.json;
+package io.minikafka.common.formats;
 
-import io.minikafka.common.formats.FormatException;
-import io.minikafka.common.formats.Steps;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -16,14 +14,15 @@ import java.util.stream.IntStream;
  * Searches one text for a pattern without a stack frame for each repetition of a group, which Java's matcher needs. Each part of the
  * pattern turns the positions at which it may begin into those at which it may end. Java still matches each single character and each
  * anchor, so a pattern means the same for long texts as for short ones. RE2/J would differ in its classes, and has neither lookahead nor
- * counts above 1,000.
+ * counts above 1,000. Not for applications.
  */
-final class BreadthFirstSearch {
-    private static final Pattern ATOM = Pattern.compile("""
-              \\\\u[dD][89abAB]\\p{XDigit}{2}\\\\u[dD][c-fC-F]\\p{XDigit}{2} | \\\\u\\p{XDigit}{4}
-            | \\\\[pPx]\\{[^}]*} | \\\\x\\p{XDigit}{2} | \\\\[pPc]. | \\\\0(?:[0-3][0-7]{2}|[0-7]{1,2})
-            | \\\\[dDsSwWhHvVtnrfaeAzZB] | \\\\b(?!\\{g) | \\\\[^a-zA-Z0-9] | [^\\\\()*+?{] | \\(\\?<[=!]\\\\w\\)
-            """, Pattern.COMMENTS | Pattern.DOTALL);
+public final class BreadthFirstSearch {
+    private static final Pattern ATOM = Pattern.compile(
+            "\\\\u[dD][89abAB]\\p{XDigit}{2}\\\\u[dD][c-fC-F]\\p{XDigit}{2} | \\\\u\\p{XDigit}{4}"
+                    + " | \\\\[pPx]\\{[^}]*} | \\\\x\\p{XDigit}{2} | \\\\[pPc]. | \\\\0(?:[0-3][0-7]{2}|[0-7]{1,2})"
+                    + " | \\\\[dDsSwWhHvVtnrfaeAzZB] | \\\\b(?!\\{g) | \\\\[^a-zA-Z0-9] | [^\\\\()*+?{] | \\(\\?<[=!]\\\\w\\)",
+            Pattern.COMMENTS | Pattern.DOTALL);
+    private static final Pattern IN_CLASS = Pattern.compile("\\[\\^?]?|\\\\c?.|.", Pattern.DOTALL);
     private static final Pattern GROUP = Pattern.compile("\\((?:\\?[:=!]|\\?<\\w+>|(?!\\?))");
     private static final Pattern REPEAT = Pattern.compile("(?:[*+?]|\\{(?<min>\\d+)(?<range>,(?<max>\\d+)?)?})\\??");
 
@@ -46,10 +45,12 @@ final class BreadthFirstSearch {
     }
 
     /**
+     * Whether the pattern occurs in the text.
+     *
      * @param regex one that Java compiles
      * @throws FormatException if it has a back reference, a lookbehind, a flag or a group that gives nothing back
      */
-    static boolean finds(String regex, String text, Steps steps) {
+    public static boolean finds(String regex, String text, Steps steps) {
         BreadthFirstSearch search = new BreadthFirstSearch(regex, text, steps);
         Part whole = search.choices();
         search.count(text.length());
@@ -115,14 +116,14 @@ final class BreadthFirstSearch {
     private Part atom() {
         int start = at;
         if (regex.charAt(at) == '[') {
-            at = CountedPattern.endOfClass(regex, at);
+            at = endOfClass();
         } else {
             next(ATOM);
         }
         steps.take(at - start);
         String atom = regex.substring(start, at);
         // A word boundary looks back over any number of combining marks.
-        CharSequence read = atom.equalsIgnoreCase("\\b") ? new CountedPattern.CountedText(text, steps) : text;
+        CharSequence read = atom.equalsIgnoreCase("\\b") ? steps.counting(text) : text;
         Matcher matcher =
                 Pattern.compile(atom).matcher(read).useTransparentBounds(true).useAnchoringBounds(false);
         return from -> {
@@ -136,6 +137,19 @@ final class BreadthFirstSearch {
             }
             return Arrays.copyOf(ends, found);
         };
+    }
+
+    /** Returns the index after the character class that begins at the current index. */
+    private int endOfClass() {
+        Matcher token = IN_CLASS.matcher(regex).region(at, regex.length());
+        int classes = 0;
+        while (token.find()) {
+            classes += token.group().startsWith("[") ? 1 : token.group().equals("]") ? -1 : 0;
+            if (classes == 0) {
+                return token.end();
+            }
+        }
+        return regex.length();
     }
 
     private Part repeated(Part part) {

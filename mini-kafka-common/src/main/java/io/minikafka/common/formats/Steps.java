@@ -41,6 +41,33 @@ public final class Steps {
         }
     }
 
+    /** The same text, which takes a step whenever a matcher reads one of its characters or its length. */
+    public CharSequence counting(String text) {
+        return new CharSequence() {
+            @Override
+            public char charAt(int index) {
+                take();
+                return text.charAt(index);
+            }
+
+            @Override
+            public int length() {
+                take();
+                return text.length();
+            }
+
+            @Override
+            public CharSequence subSequence(int start, int end) {
+                return text.subSequence(start, end);
+            }
+
+            @Override
+            public String toString() {
+                return text;
+            }
+        };
+    }
+
     /** The outermost object or array has the depth 1. */
     public static void checkDepth(int depth) {
         if (depth > MAX_DATA_DEPTH) {

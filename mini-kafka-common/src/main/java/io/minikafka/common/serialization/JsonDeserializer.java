@@ -16,7 +16,8 @@ import java.util.Map;
 
 /**
  * Reads JSON with Jackson, into the class that the constructor or the settings {@code key.deserializer.type} and {@code
- * value.deserializer.type} name. Without a class it returns maps, lists, strings, numbers and booleans.
+ * value.deserializer.type} name. Without a class it returns maps, lists, strings, numbers and booleans. Unless it is given a mapper, it
+ * refuses data that it would change or drop, such as {@code 2.9} for an {@code int}.
  *
  * <p>It takes mappers of Jackson 2. With Jackson 3, use a lambda instead: {@code (topic, data) -> mapper.readValue(data, Order.class)}.
  */

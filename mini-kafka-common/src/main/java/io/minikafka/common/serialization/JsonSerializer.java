@@ -8,7 +8,7 @@ import io.minikafka.common.formats.JsonMappers;
 public final class JsonSerializer<T> implements Serializer<T> {
     private final ObjectMapper mapper;
 
-    /** Uses Jackson's default settings, and writes the types of {@code java.time} as ISO 8601 text. */
+    /** Writes the types of {@code java.time} as ISO 8601 text, and an {@code Optional} as its value or as null. */
     public JsonSerializer() {
         this(JsonMappers.create());
     }

@@ -1,5 +1,6 @@
 package io.minikafka.formats.json;
 
+import io.minikafka.common.formats.BreadthFirstSearch;
 import io.minikafka.common.formats.Steps;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -33,25 +34,12 @@ final class CountedPattern {
 
     boolean isFoundIn(String text, Steps steps) {
         try {
-            return pattern.matcher(new CountedText(text, steps))
+            return pattern.matcher(steps.counting(text))
                     .useTransparentBounds(true)
                     .find();
         } catch (StackOverflowError e) { // a group that repeats about a thousand times
             return BreadthFirstSearch.finds(regex, text, steps);
         }
-    }
-
-    /** Returns the index after the character class that begins at {@code start} of a valid pattern. */
-    static int endOfClass(String regex, int start) {
-        Matcher token = IN_CLASS.matcher(regex).region(start, regex.length());
-        int classes = 0;
-        while (token.find()) {
-            classes += token.group().startsWith("[") ? 1 : token.group().equals("]") ? -1 : 0;
-            if (classes == 0) {
-                return token.end();
-            }
-        }
-        return regex.length();
     }
 
     private static String withProbes(String regex) {
@@ -87,29 +75,5 @@ final class CountedPattern {
 
     private static boolean endsAtom(StringBuilder probed) {
         return !probed.isEmpty() && probed.charAt(probed.length() - 1) == ')';
-    }
-
-    record CountedText(String text, Steps steps) implements CharSequence {
-        @Override
-        public char charAt(int index) {
-            steps.take();
-            return text.charAt(index);
-        }
-
-        @Override
-        public int length() {
-            steps.take();
-            return text.length();
-        }
-
-        @Override
-        public CharSequence subSequence(int start, int end) {
-            return text.subSequence(start, end);
-        }
-
-        @Override
-        public String toString() {
-            return text;
-        }
     }
 }

@@ -6,6 +6,7 @@ import static io.minikafka.formats.Samples.oneOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.minikafka.common.formats.BreadthFirstSearch;
 import io.minikafka.common.formats.FormatException;
 import io.minikafka.common.formats.ParsedSchema;
 import io.minikafka.common.formats.Steps;

@@ -425,6 +425,23 @@ final class SerializersTest {
     }
 
     @Test
+    void aPatternThatRepeatsAGroupChecksALongText() {
+        Serializer<String> writer =
+                writing(new JsonSchemaSerializer<>(), "json.schema", json("{'pattern':'^([^!]|\\\\n)*$'}"));
+        String text = "a line\n".repeat(20_000);
+
+        assertThat(writer.serialize("long-texts", text)).hasSizeGreaterThan(text.length());
+        assertThatThrownBy(() -> writer.serialize("long-texts", text + "!")).hasMessageContaining("does not match");
+    }
+
+    @Test
+    void halfOfASurrogatePairIsRefusedInJson() {
+        Serializer<String> writer = writing(new JsonSchemaSerializer<>(), "json.schema", "{}");
+
+        assertThatThrownBy(() -> writer.serialize("halves", "\uD83D")).hasMessageContaining("half of a surrogate pair");
+    }
+
+    @Test
     void jsonMustSatisfyTheSchemaOfTheSettings() {
         Serializer<Order> writer =
                 writing(new JsonSchemaSerializer<>(), "json.schema", json("{'properties':{'count':{'minimum':1}}}"));

@@ -1,0 +1,201 @@
+package io.minikafka.common.serialization;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.ZonedDateTime;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The default mapper reads back what it writes, and refuses what it would change. */
+final class JsonRoundTripTest {
+    private static final ZonedDateTime PARIS = ZonedDateTime.parse("2024-02-29T10:15:30.5+01:00[Europe/Paris]");
+
+    record Order(String id, int pieces) {
+        public boolean isLarge() {
+            return pieces > 10;
+        }
+
+        public List<String> getLabels() {
+            return List.of(id);
+        }
+
+        @JsonProperty("twice")
+        public int doubled() {
+            return 2 * pieces;
+        }
+    }
+
+    record Customer(
+            String name,
+            boolean isNew,
+            @JsonProperty("e-mail") String mail) {
+        public String getName() {
+            return "Dear " + name;
+        }
+    }
+
+    @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "type")
+    @JsonSubTypes({@JsonSubTypes.Type(Paid.class), @JsonSubTypes.Type(Refunded.class)})
+    sealed interface Event {}
+
+    record Paid(int cents) implements Event {}
+
+    record Refunded(int cents) implements Event {}
+
+    record Options(Optional<Order> order, Optional<Event> event, List<Optional<ZonedDateTime>> times) {}
+
+    record Counts(OptionalInt small, OptionalLong large, OptionalDouble share) {}
+
+    record Formatted(
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonFormat(pattern = "dd.MM.yyyy")
+            Optional<LocalDate> day,
+
+            @JsonFormat(pattern = "yyyy-MM-dd'T'HH:mm:ss'Z'")
+            LocalDateTime time) {}
+
+    record Zoned(ZonedDateTime at, Map<ZonedDateTime, BigDecimal> prices) {}
+
+    @SuppressWarnings("ArrayRecordComponent") // Jackson reads arrays of primitives in another way
+    record Fields(
+            byte tiny,
+            short small,
+            int count,
+            Long big,
+            BigInteger huge,
+            float single,
+            double share,
+            boolean flag,
+            int[] counts,
+            List<Integer> list,
+            OptionalInt maybe,
+            LocalDate day,
+            LocalDateTime time,
+            Event event) {}
+
+    static Stream<Object> values() {
+        return Stream.of(
+                new Order("a", 11),
+                new Customer("Ann", true, "a@example.com"),
+                new Options(
+                        Optional.of(new Order("a", 1)),
+                        Optional.of(new Refunded(3)),
+                        List.of(Optional.of(PARIS), Optional.empty())),
+                new Options(Optional.empty(), Optional.empty(), List.of()),
+                new Counts(OptionalInt.of(-1), OptionalLong.of(Long.MAX_VALUE), OptionalDouble.of(Double.NaN)),
+                new Counts(OptionalInt.empty(), OptionalLong.empty(), OptionalDouble.empty()),
+                new Formatted(
+                        Optional.of(PARIS.toLocalDate()),
+                        PARIS.toLocalDateTime().withNano(0)),
+                new Zoned(PARIS, Map.of(PARIS, new BigDecimal("1.10"))));
+    }
+
+    @ParameterizedTest
+    @MethodSource("values")
+    void aValueIsReadBackAsItWas(Object value) {
+        assertThat((Object) read(value.getClass(), written(value))).isEqualTo(value);
+    }
+
+    @Test
+    void derivedFieldsAreWrittenAndOtherUnknownOnesRefused() {
+        assertThat(read(Object.class, written(new Order("a", 11))))
+                .isEqualTo(Map.of("id", "a", "pieces", 11, "large", true, "labels", List.of("a"), "twice", 22));
+        assertThatThrownBy(() -> read(Order.class, "{'id':'a','small':true}")).hasMessageContaining("small");
+    }
+
+    @Test
+    void anOptionalIsItsValueOrNull() {
+        assertThat(written(new Counts(OptionalInt.of(1), OptionalLong.empty(), OptionalDouble.of(0.5))))
+                .isEqualTo("{'small':1,'large':null,'share':0.5}");
+        assertThat(written(new Formatted(Optional.of(PARIS.toLocalDate()), null)))
+                .isEqualTo("{'day':'29.02.2024','time':null}");
+        assertThat(written(new Formatted(Optional.empty(), null))).isEqualTo("{'time':null}");
+    }
+
+    @Test
+    void aComponentThatOlderRecordsLackIsEmptyOrZero() {
+        assertThat(read(Options.class, "{}")).isEqualTo(new Options(Optional.empty(), Optional.empty(), null));
+        assertThat(read(Fields.class, "{}"))
+                .extracting(Fields::count, Fields::big, Fields::share, Fields::flag, Fields::maybe, Fields::day)
+                .containsExactly(0, null, 0.0, false, OptionalInt.empty(), null);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            {'count':2.9}                          | 2.9
+            {'count':1e999999999}                  | int
+            {'count':1e-999999999}                 | int
+            {'small':-0.5}                         | -0.5
+            {'big':9007199254740993.5}             | 9007199254740993.5
+            {'huge':2.9}                           | 2.9
+            {'tiny':200}                           | 200
+            {'single':1e39}                        | 1e39
+            {'share':1e400}                        | 1e400
+            {'share':9007199254740993}             | 9007199254740993
+            {'flag':2}                             | 2
+            {'counts':[2.9]}                       | 2.9
+            {'list':[2.9]}                         | 2.9
+            {'maybe':2.9}                          | 2.9
+            {'event':{'cents':2.9,'type':'Paid'}}  | 2.9
+            {'count':null}                         | null
+            {'counts':[null]}                      | null
+            {'count':''}                           | `int`
+            {'day':'2024-02-29T10:15:30'}          | 2024-02-29T10:15:30
+            {'time':'2024-02-29T10:15:30Z'}        | 2024-02-29T10:15:30Z
+            {'count':1,'count':2}                  | count
+            {'count':1}{'count':2}                 | Trailing token
+            """)
+    void whatWouldBeChangedOrDroppedIsRefused(String json, String named) {
+        var strict = new JsonDeserializer<>(Fields.class);
+
+        for (var deserializer : List.of(strict, strict.ignoringUnknownFields())) {
+            assertThatThrownBy(() -> deserializer.deserialize("t", bytes(json)))
+                    .isInstanceOf(SerializationException.class)
+                    .hasMessageContaining(named);
+        }
+    }
+
+    @Test
+    void anotherSpellingOfTheSameValueIsRead() {
+        Fields fields = read(Fields.class, """
+                {'tiny':-1e2,'small':'7','count':2.0,'big':9007199254740993.0,'huge':1e20,'single':0.1,'share':3,'flag':1,
+                 'event':{'cents':2.0,'type':'Paid'}}""");
+
+        assertThat(List.of(fields.tiny(), fields.small(), fields.count(), fields.big(), fields.huge()))
+                .hasToString("[-100, 7, 2, 9007199254740993, 100000000000000000000]");
+        assertThat(List.<Object>of(fields.single(), fields.share(), fields.flag(), fields.event()))
+                .containsExactly(0.1f, 3.0, true, new Paid(2));
+    }
+
+    private static String written(Object value) {
+        return new String(new JsonSerializer<>().serialize("t", value), UTF_8).replace('"', '\'');
+    }
+
+    private static <T> T read(Class<T> type, String json) {
+        return new JsonDeserializer<>(type).deserialize("t", bytes(json));
+    }
+
+    /** Takes JSON with ' for ". */
+    private static byte[] bytes(String json) {
+        return json.replace('\'', '"').getBytes(UTF_8);
+    }
+}
