@@ -12,6 +12,7 @@ import io.minikafka.consumer.ConsumerRecords;
 import io.minikafka.consumer.MiniKafkaConsumer;
 import io.minikafka.docs.RecordedFrames.Call;
 import io.minikafka.docs.RecordedFrames.Frame;
+import io.minikafka.doubles.BrokerProcess;
 import io.minikafka.it.Dump;
 import io.minikafka.it.TestBroker;
 import io.minikafka.producer.MiniKafkaProducer;
@@ -30,6 +31,7 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -176,6 +178,20 @@ final class LifeOfARecordTest {
         assertThat(Dump.run(data.resolve(shown.group(1)).toString()).lines("record"))
                 .map(record -> record.get("key") + " " + record.get("value"))
                 .anyMatch(withAnyIds(shown.group(2) + " " + shown.group(3)).asMatchPredicate());
+    }
+
+    @Test
+    @Tag("process")
+    void theSwitchPrintsTheLinesThatAreShown(@TempDir Path folder) throws Exception {
+        String section = PAGE + "#See it yourself";
+        ShownCommands.createLauncher(folder);
+        try (BrokerProcess broker = BrokerProcess.start(folder.resolve("data"))) {
+            new ShownCommands(folder, "127.0.0.1:" + broker.address().getPort()).run(section);
+
+            assertThat(Papers.blocks(section, "text").get(0).lines())
+                    .allSatisfy(line -> assertThat(broker.err()).containsPattern(withAnyIds(line)));
+            assertThat(broker.err()).doesNotContain("coffee");
+        }
     }
 
     private static Call call(String method) {

@@ -2,7 +2,7 @@ package io.minikafka.nativeinput;
 
 import java.util.regex.Pattern;
 
-/** The metadata of Mini Kafka's classes. Its messages need none, because generated code reads and writes them. */
+/** The metadata of Mini Kafka's classes. Generated code reads and writes its messages, so they need almost none. */
 final class OwnRules {
     private static final Pattern PLUGIN =
             Pattern.compile("io\\.minikafka\\..*\\.(Serializer|Deserializer|Partitioner)");
@@ -29,6 +29,10 @@ final class OwnRules {
                     .sorted()
                     .flatMap(converter -> classes.find(converter).stream())
                     .forEach(converter -> metadata.add(converter).methods(ClassFacts.Method::isConstructor));
+        }
+        // The request log shows these.
+        if (type.name().startsWith("io.minikafka.wire.message.")) {
+            metadata.add(type).fields(field -> true);
         }
         // Settings name these.
         if (classes.inherits(type, PLUGIN)) {

@@ -280,6 +280,11 @@ public final class HttpCall {
         return head.protocolVersion().minorVersion() == 0;
     }
 
+    /** The beginning of its lines in the request log. The query may have secrets. */
+    String title() {
+        return "http " + head.method() + " " + HttpRefusal.shortened(rawPath());
+    }
+
     @Override
     public String toString() {
         return head.method() + " " + HttpRefusal.shortened(head.uri()) + " of "

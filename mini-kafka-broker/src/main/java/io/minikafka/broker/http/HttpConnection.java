@@ -9,6 +9,7 @@ import io.minikafka.broker.connection.Peer;
 import io.minikafka.broker.connection.ServedConnection;
 import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.ClientLogin;
+import io.minikafka.broker.request.RequestLog;
 import io.minikafka.broker.security.SaslConfig;
 import io.minikafka.common.error.BrokerException;
 import io.netty.buffer.ByteBuf;
@@ -193,6 +194,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Serve
     private void begin(HttpRequest head) {
         deadline.begun();
         current = new HttpCall(this, head);
+        if (RequestLog.isOn()) {
+            RequestLog.request(channel, current.title());
+        }
         peer.requested();
         current.header(HttpHeaderNames.USER_AGENT).ifPresent(agent -> peer.named(ClientName.ofId(agent)));
         if (peer.scope() != ListenerScope.ALL && !isForMonitoring(current)) {

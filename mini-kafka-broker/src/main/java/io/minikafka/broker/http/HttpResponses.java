@@ -1,5 +1,6 @@
 package io.minikafka.broker.http;
 
+import io.minikafka.broker.request.RequestLog;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
@@ -50,6 +51,9 @@ record HttpResponses(Channel channel, InstantSource clock) {
     }
 
     private void addHeaders(HttpResponse response, HttpAnswer answer, HttpCall call, boolean keepAlive) {
+        if (RequestLog.isOn()) {
+            RequestLog.response(channel, call.title() + " " + answer.status());
+        }
         answer.headers().forEach((name, value) -> response.headers().set(name, value));
         ResponseHeaders.add(response.headers(), clock.instant());
         HttpUtil.setKeepAlive(response.headers(), call.head().protocolVersion(), keepAlive);

@@ -5,6 +5,8 @@ import io.minikafka.broker.health.OncePerMinute;
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.Exchange;
+import io.minikafka.broker.request.RedactedJson;
+import io.minikafka.broker.request.RequestLog;
 import io.minikafka.broker.request.Responder;
 import io.minikafka.common.api.ApiMessage;
 import io.minikafka.common.api.ApiMethod;
@@ -118,6 +120,9 @@ public final class KafkaCall<R> implements Responder<R> {
                     "a request of " + frame.readableBytes() + " bytes; allowed, but for Produce: " + MAX_BYTES);
         }
         Q request = early == null ? read(handler, head, frame) : early.get();
+        if (RequestLog.isOn()) {
+            RequestLog.request(client().channel(), head.title() + RedactedJson.of(new MessageJson(request)));
+        }
         failureAnswer = failure -> handler.failure().answer(request, this, failure);
         if (request instanceof ProduceRequest produce) { // its records are a part of the frame
             silent = produce.acks == 0;
@@ -287,6 +292,9 @@ public final class KafkaCall<R> implements Responder<R> {
             fetched.throttleTimeMs = client().throttleMs();
         } else if (head.apiKey() == KafkaApi.SHARE_FETCH.key) { // instanceof would load the class
             ((ShareFetchResponse) answer).throttleTimeMs = client().throttleMs();
+        }
+        if (RequestLog.isOn() && !silent) {
+            RequestLog.response(client().channel(), head.title() + RedactedJson.of(new MessageJson(answer)));
         }
         if (written == null && !silent && regions.isEmpty() && turn.hasToWait()) {
             written = KafkaConnection.write(head, writer, answer); // which takes less memory than its objects

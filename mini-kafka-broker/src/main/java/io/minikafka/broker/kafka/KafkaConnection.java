@@ -12,6 +12,7 @@ import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.FrameService;
 import io.minikafka.broker.request.RequestFlow;
 import io.minikafka.broker.request.RequestKind;
+import io.minikafka.broker.request.RequestLog;
 import io.minikafka.broker.request.WhenServed;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -141,6 +142,7 @@ public final class KafkaConnection implements FrameService<ByteBuf> {
         if (client.mustLogIn() && (api == null || api.whenServed != WhenServed.BEFORE_LOGIN)) {
             clientId.readIfThere(frame);
             frame.release();
+            logRefusal(head, "closes the connection");
             turn.answer(this::refuseStranger);
             return;
         }
@@ -163,6 +165,7 @@ public final class KafkaConnection implements FrameService<ByteBuf> {
         frame.release();
         dispatcher().requests().unreadable().refused(ErrorCode.UNSUPPORTED_VERSION);
         if (api == KafkaApi.API_VERSIONS) { // version 0 of the answer is the one that every client can read
+            logRefusal(head, "UNSUPPORTED_VERSION");
             RequestHead oldest = new RequestHead(head.apiKey(), 0, head.correlationId());
             ApiVersionsResponse offer = ApiVersionsApi.offer(ErrorCode.UNSUPPORTED_VERSION, client.scope());
             turn.answer(() -> send(oldest, ApiVersionsResponse::write, offer, List.of()));
@@ -301,9 +304,16 @@ public final class KafkaConnection implements FrameService<ByteBuf> {
 
     /** Closes the connection, because there is no answer that the client could read. Ends the request. */
     void disconnect(RequestHead head, String reason) {
+        logRefusal(head, "closes the connection");
         KafkaApi api = KafkaApi.of(head.apiKey());
         flow.close("API " + (api == null ? head.apiKey() : api.spec.name()) + " in version " + head.version() + ": "
                 + reason);
+    }
+
+    private void logRefusal(RequestHead head, String outcome) {
+        if (RequestLog.isOn()) {
+            RequestLog.response(channel, head.title() + outcome);
+        }
     }
 
     /** There is no answer that the client could read: it only sees that the connection is closed. */

@@ -10,6 +10,13 @@ record RequestHead(int apiKey, int version, int correlationId) {
         return new RequestHead(frame.readShort(), frame.readShort(), frame.readInt());
     }
 
+    /** The beginning of its lines in the request log. */
+    String title() {
+        KafkaApi api = KafkaApi.of(apiKey);
+        return "kafka " + (api == null ? "API " + apiKey : api.spec.name()) + " v" + version + " #" + correlationId
+                + " ";
+    }
+
     /** The head of newer versions has them behind the client id. */
     void skipTags(KafkaApi api, ByteBuf frame) {
         if (api.isFlexible(version)) {

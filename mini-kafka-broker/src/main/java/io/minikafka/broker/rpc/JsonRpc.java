@@ -8,6 +8,8 @@ import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.Forwarding;
 import io.minikafka.broker.request.MethodPolicy;
 import io.minikafka.broker.request.Offload;
+import io.minikafka.broker.request.RedactedJson;
+import io.minikafka.broker.request.RequestLog;
 import io.minikafka.broker.request.Responder;
 import io.minikafka.broker.request.WhenServed;
 import io.minikafka.common.api.ApiMessage;
@@ -105,10 +107,12 @@ public record JsonRpc(Dispatcher dispatcher) {
     /** Reads a request. Returns what is to be done with it on the client's event loop. */
     private Runnable read(Client client, Incoming incoming, Outgoing outgoing) {
         RpcId id = null;
+        String name = "?";
         try {
             RpcRequest request = incoming.envelope();
             id = request.id().orElse(null);
-            RpcResponder responder = new RpcResponder(dispatcher, client, id, outgoing);
+            name = request.method();
+            RpcResponder responder = new RpcResponder(dispatcher, client, name, id, outgoing);
             ApiMethod method = ApiMethod.of(request.method())
                     .orElseThrow(() -> new BrokerException(
                             ErrorCode.METHOD_NOT_FOUND,
@@ -125,6 +129,9 @@ public record JsonRpc(Dispatcher dispatcher) {
                 return outgoing::none;
             }
             ApiRequest<?> params = method.readRequest(request.params());
+            if (RequestLog.isOn()) {
+                RequestLog.request(client.channel(), responder.title() + RedactedJson.of(params));
+            }
             incoming.check(params);
             if (dispatcher.forwarding() != null) {
                 Optional<Forwarding.Forwarded> elsewhere =
@@ -142,12 +149,13 @@ public record JsonRpc(Dispatcher dispatcher) {
             };
         } catch (MalformedRequestException e) {
             dispatcher.requests().unreadable().refused(e.code());
+            new RpcResponder(dispatcher, client, name, e.id(), outgoing).log(e.code());
             return () -> outgoing.replyToMalformed(outgoing.ofError(e.id(), RpcError.of(e)), e.code());
         } catch (BrokerException e) {
             dispatcher.requests().unreadable().refused(e.code());
-            return new RpcResponder(dispatcher, client, id, outgoing).failing(e);
+            return new RpcResponder(dispatcher, client, name, id, outgoing).failing(e);
         } catch (Throwable t) { // errors too: memory that ran out for one request is there for the next
-            return new RpcResponder(dispatcher, client, id, outgoing).failing(BrokerException.of(t));
+            return new RpcResponder(dispatcher, client, name, id, outgoing).failing(BrokerException.of(t));
         }
     }
 
@@ -156,7 +164,7 @@ public record JsonRpc(Dispatcher dispatcher) {
     }
 
     /** @param id null for a notification, which is not answered */
-    private record RpcResponder(Dispatcher dispatcher, Client client, RpcId id, Outgoing outgoing)
+    private record RpcResponder(Dispatcher dispatcher, Client client, String method, RpcId id, Outgoing outgoing)
             implements Responder<ApiMessage> {
         @Override
         public Optional<ErrorCode> result(ApiMessage result, List<LogRegion> regions) {
@@ -165,6 +173,9 @@ public record JsonRpc(Dispatcher dispatcher) {
                 regions.forEach(LogRegion::close);
                 outgoing.none();
             } else {
+                if (RequestLog.isOn()) {
+                    RequestLog.response(client.channel(), title() + RedactedJson.of(result));
+                }
                 Json.Writer reply = outgoing.ofResult(id, ThrottledResult.of(result, client.throttleMs()), error);
                 outgoing.reply(error.isPresent() ? forClient(reply) : reply, regions);
             }
@@ -184,8 +195,20 @@ public record JsonRpc(Dispatcher dispatcher) {
             if (id == null) {
                 outgoing.none();
             } else {
+                log(failure.code());
                 outgoing.reply(forClient(outgoing.ofError(id, RpcError.of(failure))), List.of());
             }
+        }
+
+        /** Without the message, which may quote a record or a secret. */
+        void log(ErrorCode error) {
+            if (RequestLog.isOn()) {
+                RequestLog.response(client.channel(), title() + error.name());
+            }
+        }
+
+        String title() {
+            return "json-rpc " + shortened(method) + (id == null ? "" : " #" + shortened(Json.text(id))) + " ";
         }
 
         Runnable failing(BrokerException failure) {

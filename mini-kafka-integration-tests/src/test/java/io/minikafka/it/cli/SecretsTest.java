@@ -132,7 +132,14 @@ final class SecretsTest {
         collectKeys();
 
         log.list.forEach(event -> see("log", event.getFormattedMessage() + traceOf(event)));
-        assertThat(seen.get("log")).as("the log has details").contains("io.netty", "Started broker");
+        assertThat(seen.get("log"))
+                .as("the log has details")
+                .contains(
+                        "io.netty",
+                        "Started broker",
+                        "-> json-rpc authenticate",
+                        "-> kafka SaslAuthenticate",
+                        "-> http ");
         assertHidden();
     }
 
