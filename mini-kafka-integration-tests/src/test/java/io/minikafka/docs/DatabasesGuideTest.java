@@ -239,7 +239,7 @@ final class DatabasesGuideTest {
                 .pollInSameThread();
     }
 
-    private static Path installed(String variable) {
+    static Path installed(String variable) {
         Prerequisite.require(System.getenv(variable) != null, variable + " is not set; .ci/run databases sets it");
         return Path.of(System.getenv(variable));
     }

@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -179,17 +180,33 @@ final class RecipesTest {
     }
 
     @Test
-    void aRequestGetsItsReply() throws Exception {
+    void eachOfManyRequestsGetsItsReplyAndABadOneIsNotRetried() throws Exception {
         String program = """
                 import static java.nio.charset.StandardCharsets.UTF_8;
                 import static java.util.concurrent.TimeUnit.SECONDS;
                 import io.minikafka.common.serialization.*;
                 import io.minikafka.consumer.listener.Listener;
                 import io.minikafka.producer.*;
+                import java.time.Duration;
                 import java.util.*;
                 import java.util.concurrent.*;
+                import java.util.function.Function;
+                import java.util.stream.*;
 
                 class Recipe {
+                    static final CountDownLatch TOGETHER = new CountDownLatch(100);
+                    static final List<String> questions = IntStream.range(0, 2000).mapToObj(n -> "guest " + n).toList();
+
+                    static String answer(String question) throws InterruptedException {
+                        if (question.equals("bad")) {
+                            System.out.println("failed");
+                            throw new IllegalStateException();
+                        }
+                        TOGETHER.countDown();
+                        TOGETHER.await();
+                        return "Hello, " + question;
+                    }
+
                     static Map<String, Object> of(String address, String group) {
                         return Map.of("bootstrap.servers", address, "group.id", group,
                                 "key.deserializer", StringDeserializer.class, "value.deserializer", StringDeserializer.class);
@@ -206,12 +223,16 @@ final class RecipesTest {
                 }
                 """;
         String block = Papers.blocks(PAGE + "Send a request and wait for the reply", "java")
-                .get(0);
+                .get(0)
+                .replace("30, SECONDS", "80, SECONDS");
         Path source = Files.writeString(folder.resolve("Recipe.java"), program.replace("BLOCK", block));
         List<String> words = List.of(
                 "-Xmx256m", "-cp", System.getProperty("java.class.path"), source.toString(), broker.bootstrapServers());
         List<String> printed = new CopyOnWriteArrayList<>();
         write("requests", "k", "without a header");
+        var bad = new ProducerRecord<>("requests", "k2", "bad");
+        bad.headers().add("reply-to", "replies-1".getBytes(ISO_8859_1));
+        producer.send(bad).join();
 
         try (JavaProcess process = JavaProcess.start(words, folder.resolve("errors"), printed::add)) {
             patiently().until(() -> !process.isAlive());
@@ -220,8 +241,13 @@ final class RecipesTest {
                     .isZero();
         }
 
-        assertThat(printed).contains("Hello, Ann");
-        assertThat(countOf("requests-dead")).isEqualTo(1);
+        assertThat(printed)
+                .containsOnlyOnce("failed")
+                .filteredOn(line -> line.startsWith("Hello"))
+                .isEqualTo(IntStream.range(0, 2000)
+                        .mapToObj(n -> "Hello, guest " + n)
+                        .toList());
+        assertThat(countOf("requests-dead")).isEqualTo(2);
     }
 
     @Test
