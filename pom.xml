@@ -89,6 +89,40 @@
             </build>
         </profile>
         <profile>
+            <!-- The main class of a runnable jar, which has to load on the versions of Java that it refuses. -->
+            <id>java8</id>
+            <activation>
+                <file>
+                    <exists>${basedir}/src/main/java8</exists>
+                </file>
+            </activation>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-compiler-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>java8</id>
+                                <goals>
+                                    <goal>compile</goal>
+                                </goals>
+                                <configuration>
+                                    <release>8</release>
+                                    <compileSourceRoots>
+                                        <root>${project.basedir}/src/main/java8</root>
+                                    </compileSourceRoots>
+                                    <compilerArgs combine.children="append">
+                                        <arg>-Xlint:-options</arg>
+                                    </compilerArgs>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+        <profile>
             <!-- The launcher builds with -Dlint.skip: a warning of a newer JDK must not keep anybody from running a broker. -->
             <id>lint</id>
             <activation>

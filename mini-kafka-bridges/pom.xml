@@ -21,6 +21,8 @@
     </modules>
 
     <properties>
+        <!-- The frameworks load these jars for all tests, also for those that need no broker and run on an older Java. -->
+        <maven.compiler.release>17</maven.compiler.release>
         <!-- The order and the scopes of the dependencies are for the class path of applications. -->
         <mdep.analyze.skip>true</mdep.analyze.skip>
     </properties>

@@ -215,7 +215,7 @@
                             </artifactSet>
                             <transformers>
                                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
-                                    <mainClass>io.minikafka.broker.Main</mainClass>
+                                    <mainClass>io.minikafka.broker.JarMain</mainClass>
                                     <manifestEntries>
                                         <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
                                         <Multi-Release>true</Multi-Release>

@@ -129,7 +129,7 @@
                             <createDependencyReducedPom>false</createDependencyReducedPom>
                             <transformers>
                                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
-                                    <mainClass>io.minikafka.cli.Main</mainClass>
+                                    <mainClass>io.minikafka.cli.JarMain</mainClass>
                                     <manifestEntries>
                                         <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
                                         <Multi-Release>true</Multi-Release>

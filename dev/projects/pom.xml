@@ -15,6 +15,7 @@
         <module>boot-3.2</module>
         <module>boot-3.5</module>
         <module>boot-4</module>
+        <module>java-17</module>
         <module>quarkus-3.15</module>
         <module>quarkus-3.33</module>
         <module>tracing</module>

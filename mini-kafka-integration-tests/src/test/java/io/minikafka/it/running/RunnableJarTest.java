@@ -1,5 +1,6 @@
 package io.minikafka.it.running;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
@@ -26,6 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@code java -jar mini-kafka-broker.jar} runs. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
@@ -71,6 +74,20 @@ final class RunnableJarTest {
                     .isEqualTo(1);
             assertThat(folder.resolve("data/quorum")).isDirectory();
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"broker", "cli"})
+    @Tag("install")
+    void anOlderJavaIsToldWhichOneIsNeeded(String module) throws IOException, InterruptedException {
+        String jdk = System.getenv("MINI_KAFKA_TEST_JDK_17");
+        Prerequisite.require(jdk != null, "MINI_KAFKA_TEST_JDK_17 is not set; .ci/run install sets it");
+        String runnable = "../mini-kafka-%1$s/target/mini-kafka-%1$s.jar".formatted(module);
+
+        Process java = new ProcessBuilder(jdk + "/bin/java", "-jar", runnable, "--version").start();
+
+        assertThat(java.getErrorStream()).asString(UTF_8).contains("is Java 17; Java 25 or newer is needed");
+        assertThat(java.waitFor()).isEqualTo(1);
     }
 
     @Test

@@ -22,6 +22,11 @@ public final class BrokerSourceFactory implements ConfigSourceFactory {
                         .isPresent()) {
             return List.of();
         }
+        if (Runtime.version().feature() < 25) {
+            System.err.println("mini-kafka-test-quarkus: tests with a broker need Java 25 or newer; this is Java "
+                    + Runtime.version());
+            return List.of();
+        }
         Map<String, Integer> topics = new HashMap<>();
         context.iterateNames().forEachRemaining(name -> {
             if (name.startsWith(TOPIC)) {

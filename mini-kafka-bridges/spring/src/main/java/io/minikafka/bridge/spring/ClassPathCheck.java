@@ -8,6 +8,11 @@ import org.junit.platform.launcher.LauncherSessionListener;
 public final class ClassPathCheck implements LauncherSessionListener {
     @Override
     public void launcherSessionOpened(LauncherSession session) {
+        if (Runtime.version().feature() < 25) {
+            System.err.println("mini-kafka-test-spring: tests with a broker need Java 25 or newer; this is Java "
+                    + Runtime.version());
+            return;
+        }
         ClassPathOrder.check(
                 ClassPathCheck.class,
                 "mini-kafka-test-spring",
