@@ -142,6 +142,13 @@ POM
 # Installs the large programs that only this suite needs.
 install_tools_of() {
     case $1 in
+        install | projects) # what users of an older Java see
+            compgen -G '/usr/lib/jvm/java-17-openjdk-*/bin/java' >/dev/null || install openjdk-17-jre-headless
+            MINI_KAFKA_TEST_JDK_17=$(printf '%s\n' /usr/lib/jvm/java-17-openjdk-* | head -n 1)
+            export MINI_KAFKA_TEST_JDK_17
+            ;;
+    esac
+    case $1 in
         browser)
             [ -x /usr/sbin/nginx ] || install nginx
             [ -d "$NODE_PATH/axe-core" ] || as_root npm install --global --no-audit --no-fund --ignore-scripts axe-core@4.14.2

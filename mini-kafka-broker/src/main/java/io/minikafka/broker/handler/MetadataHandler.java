@@ -172,10 +172,12 @@ public record MetadataHandler(
                 topic.mirror().map(copy -> copy.mirror()),
                 topic.isTiered(),
                 request.leadersOnly ? Optional.of(leaders(client, topic)) : Optional.empty());
+        if (!request.leadersOnly) {
+            return described;
+        }
         boolean mayGrow = maxRequestBytes >= LARGE_REQUEST_BYTES
                 && QueueTopics.consumedBy(topic).isEmpty();
-        return registry.maxBatchBytes(topic.name())
-                .filter(any -> request.leadersOnly)
+        return registry.maxBatchBytes(client.access(), topic.name())
                 .map(bytes -> mayGrow ? bytes : Math.min(bytes, SMALL_BATCH_BYTES))
                 .map(described::withMaxBatchBytes)
                 .orElse(described);

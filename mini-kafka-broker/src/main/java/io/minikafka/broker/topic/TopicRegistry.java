@@ -372,8 +372,10 @@ public final class TopicRegistry {
     }
 
     /** The size of a batch that suits the topic's limits, also if this broker has none of its replicas. */
-    public Optional<Integer> maxBatchBytes(String topic) {
-        return Optional.ofNullable(topics.get(topic)).map(served -> served.maxBatchBytes);
+    public Optional<Integer> maxBatchBytes(Access access, String topic) {
+        return Optional.ofNullable(topics.get(topic))
+                .filter(_ -> access.allows(AclOperation.DESCRIBE, ResourceType.TOPIC, topic))
+                .map(served -> served.maxBatchBytes);
     }
 
     /** The same as 16 bytes. */
