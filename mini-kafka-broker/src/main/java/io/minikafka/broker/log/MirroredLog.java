@@ -5,6 +5,7 @@ import io.minikafka.broker.log.producer.ProducerState;
 import io.minikafka.broker.log.producer.ProducerStates;
 import io.minikafka.broker.log.producer.TransactionMarker;
 import io.minikafka.broker.log.segment.BatchWalker;
+import io.minikafka.broker.log.segment.EmptyBatch;
 import io.minikafka.broker.log.segment.LogErrors;
 import io.minikafka.broker.log.segment.LogView;
 import io.minikafka.broker.log.segment.Segment;
@@ -115,17 +116,7 @@ public final class MirroredLog {
 
     /** The next batch of the log, without records and without a producer. */
     private ByteBuffer emptyBatch(int offsets, int attributes) {
-        ByteBuffer bytes = ByteBuffer.allocate(RecordBatch.HEADER_BYTES)
-                .putInt(RecordBatch.LENGTH_AT, RecordBatch.HEADER_BYTES - RecordBatch.LOG_OVERHEAD)
-                .put(RecordBatch.MAGIC_AT, RecordBatch.MAGIC)
-                .putShort(RecordBatch.ATTRIBUTES_AT, (short) attributes)
-                .putInt(RecordBatch.LAST_OFFSET_DELTA_AT, offsets - 1)
-                .putLong(RecordBatch.BASE_TIMESTAMP_AT, RecordBatch.NO_TIMESTAMP)
-                .putLong(RecordBatch.MAX_TIMESTAMP_AT, RecordBatch.NO_TIMESTAMP);
-        RecordBatch batch = RecordBatch.at(bytes, 0);
-        batch.assign(log.logEndOffset(), leaderEpoch);
-        batch.setProducer(RecordBatch.NO_PRODUCER_ID, RecordBatch.NO_PRODUCER_EPOCH, RecordBatch.NO_SEQUENCE);
-        return bytes;
+        return ByteBuffer.wrap(EmptyBatch.of(log.logEndOffset(), offsets, leaderEpoch, attributes));
     }
 
     /** Empties the log, which goes on at {@code offset}: its end, or a later one. */

@@ -13,9 +13,7 @@ public final class GroupDeletion {
         for (int from = 0; from < ids.size(); from += ApiRequest.MAX_NAMES) {
             List<String> some = ids.subList(from, Math.min(ids.size(), from + ApiRequest.MAX_NAMES));
             for (DeleteGroups.Deleted group : session.call(new DeleteGroups.Request(List.of(), some)).groups) {
-                if (group.error.isPresent()) {
-                    throw session.failure(group.error.get().exception());
-                }
+                session.requireNone(group.error);
             }
         }
     }

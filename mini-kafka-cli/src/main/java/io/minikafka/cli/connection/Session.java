@@ -76,6 +76,13 @@ public final class Session implements AutoCloseable {
                 : failure;
     }
 
+    /** Throws the error of an element of a result, if it has one. */
+    public void requireNone(Optional<RpcError> error) {
+        if (error.isPresent()) {
+            throw failure(error.get().exception());
+        }
+    }
+
     /** Waits for an answer. The client limits the time. */
     public <T> T get(CompletableFuture<T> future) {
         try {
@@ -164,9 +171,7 @@ public final class Session implements AutoCloseable {
     public Map<TopicPartition, Long> offsets(ListOffsets.Request request) {
         return retrying(() -> call(request).partitions.stream()
                 .collect(Collectors.toMap(found -> found.partition, found -> {
-                    if (found.error.isPresent()) {
-                        throw failure(found.error.get().exception());
-                    }
+                    requireNone(found.error);
                     return found.offset;
                 })));
     }

@@ -104,9 +104,7 @@ final class Checkpoints implements AutoCloseable {
         return session.retrying(() -> {
             Map<Integer, String> found = new TreeMap<>();
             for (OffsetFetch.Committed commit : session.call(request).partitions) {
-                if (commit.error.isPresent()) {
-                    throw session.failure(commit.error.get().exception());
-                }
+                session.requireNone(commit.error);
                 if (commit.offset != OffsetFetch.NONE) {
                     found.put(commit.partition.partition(), commit.metadata);
                 }

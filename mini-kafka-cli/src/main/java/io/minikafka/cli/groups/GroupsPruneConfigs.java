@@ -12,11 +12,9 @@ import io.minikafka.common.api.AlterConfigs;
 import io.minikafka.common.api.DescribeConfigs;
 import io.minikafka.common.api.DescribeGroups;
 import io.minikafka.common.error.ErrorCode;
-import io.minikafka.common.rpc.RpcError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -76,7 +74,7 @@ public final class GroupsPruneConfigs extends ClientCommand {
     private static List<String> missing(Session session, List<String> ids) {
         List<String> missing = new ArrayList<>();
         for (DescribeGroups.Group group : session.call(new DescribeGroups.Request(ids)).groups) {
-            require(session, group.error.filter(error -> error.code != ErrorCode.GROUP_ID_NOT_FOUND));
+            session.requireNone(group.error.filter(error -> error.code != ErrorCode.GROUP_ID_NOT_FOUND));
             if (GroupQuery.isMissing(group)) {
                 missing.add(group.groupId);
             }
@@ -89,7 +87,7 @@ public final class GroupsPruneConfigs extends ClientCommand {
         for (DescribeConfigs.Topic group : session.call(
                         new DescribeConfigs.Request(List.of(), false, DescribeConfigs.View.SETTINGS, ids))
                 .groups) {
-            require(session, group.error);
+            session.requireNone(group.error);
             List<String> own = group.configs.stream()
                     .filter(config -> config.source.equals("group"))
                     .map(config -> config.name)
@@ -108,15 +106,9 @@ public final class GroupsPruneConfigs extends ClientCommand {
         if (!due.isEmpty()) {
             session.call(new AlterConfigs.Request(List.of(), List.of(), due, consent.isDryRun()))
                     .groups
-                    .forEach(outcome -> require(session, outcome.error));
+                    .forEach(outcome -> session.requireNone(outcome.error));
         }
         return due;
-    }
-
-    private static void require(Session session, Optional<RpcError> error) {
-        if (error.isPresent()) {
-            throw session.failure(error.get().exception());
-        }
     }
 
     private static <T> List<List<T>> chunks(List<T> all) {

@@ -98,9 +98,7 @@ public final class TopicsDelete extends ClientCommand {
 
     private static void requireAllowed(Session session, TopicOutcomes outcomes) {
         for (NamedOutcome topic : outcomes.topics) {
-            if (topic.error.isPresent()) {
-                throw session.failure(topic.error.get().exception());
-            }
+            session.requireNone(topic.error);
         }
     }
 

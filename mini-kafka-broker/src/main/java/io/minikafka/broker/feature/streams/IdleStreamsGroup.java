@@ -7,19 +7,14 @@ import io.minikafka.broker.group.classic.LeavingMember;
 import io.minikafka.broker.group.members.AssignmentPolicy;
 import io.minikafka.broker.group.members.GroupParts;
 import io.minikafka.broker.group.members.Members;
-import io.minikafka.broker.group.model.GroupDescription;
-import io.minikafka.broker.group.model.GroupState;
+import io.minikafka.broker.group.members.NoMembers;
 import io.minikafka.broker.group.store.GroupMemory;
-import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.OffsetCommit;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -27,7 +22,7 @@ import java.util.function.Supplier;
  * A streams group without members. It keeps its topology compressed, and builds what a request needs for that request only. On the
  * coordinator's owner only.
  */
-final class IdleStreamsGroup implements StreamsGroup {
+final class IdleStreamsGroup implements StreamsGroup, NoMembers {
     /** This object with its parts, without the packed bytes and the homes. */
     private static final int OWN_BYTES = 120;
 
@@ -112,35 +107,5 @@ final class IdleStreamsGroup implements StreamsGroup {
     @Override
     public void close(BrokerException reason) {
         memory.set(0);
-    }
-
-    @Override
-    public GroupState state() {
-        return GroupState.EMPTY;
-    }
-
-    @Override
-    public int size() {
-        return 0;
-    }
-
-    @Override
-    public Optional<String> protocol() {
-        return Optional.empty();
-    }
-
-    @Override
-    public List<GroupDescription.Member> described() {
-        return List.of();
-    }
-
-    @Override
-    public Map<TopicPartition, String> owners() {
-        return Map.of();
-    }
-
-    @Override
-    public SortedSet<String> subscribedTopics() {
-        return Collections.emptySortedSet();
     }
 }

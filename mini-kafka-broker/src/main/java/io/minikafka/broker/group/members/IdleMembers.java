@@ -1,25 +1,19 @@
 package io.minikafka.broker.group.members;
 
 import io.minikafka.broker.group.classic.LeavingMember;
-import io.minikafka.broker.group.model.GroupDescription;
-import io.minikafka.broker.group.model.GroupState;
 import io.minikafka.broker.group.model.GroupType;
 import io.minikafka.broker.group.store.GroupMetadata;
-import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.OffsetCommit;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
 
 /**
  * Describes a classic or consumer group without members, so that such a group needs no object of its own for them. It serves no request:
  * {@code Group.activate} replaces it first.
  */
-public enum IdleMembers implements MembersOfKind {
+public enum IdleMembers implements NoMembers {
     CLASSIC,
     CONSUMER;
 
@@ -30,36 +24,6 @@ public enum IdleMembers implements MembersOfKind {
     @Override
     public GroupType type() {
         return this == CLASSIC ? GroupType.CLASSIC : GroupType.CONSUMER;
-    }
-
-    @Override
-    public GroupState state() {
-        return GroupState.EMPTY;
-    }
-
-    @Override
-    public int size() {
-        return 0;
-    }
-
-    @Override
-    public Optional<String> protocol() {
-        return Optional.empty();
-    }
-
-    @Override
-    public List<GroupDescription.Member> described() {
-        return List.of();
-    }
-
-    @Override
-    public Map<TopicPartition, String> owners() {
-        return Map.of();
-    }
-
-    @Override
-    public SortedSet<String> subscribedTopics() {
-        return Collections.emptySortedSet();
     }
 
     @Override

@@ -8,9 +8,14 @@ public final class EmptyBatch {
     private EmptyBatch() {}
 
     public static byte[] of(long baseOffset, long offsets, int leaderEpoch) {
+        return of(baseOffset, offsets, leaderEpoch, 0);
+    }
+
+    public static byte[] of(long baseOffset, long offsets, int leaderEpoch, int attributes) {
         ByteBuffer batch = ByteBuffer.allocate(RecordBatch.HEADER_BYTES);
         batch.putInt(RecordBatch.LENGTH_AT, RecordBatch.HEADER_BYTES - RecordBatch.LOG_OVERHEAD);
         batch.put(RecordBatch.MAGIC_AT, RecordBatch.MAGIC);
+        batch.putShort(RecordBatch.ATTRIBUTES_AT, (short) attributes);
         batch.putInt(RecordBatch.LAST_OFFSET_DELTA_AT, (int) (offsets - 1));
         batch.putLong(RecordBatch.BASE_TIMESTAMP_AT, RecordBatch.NO_TIMESTAMP);
         batch.putLong(RecordBatch.MAX_TIMESTAMP_AT, RecordBatch.NO_TIMESTAMP);

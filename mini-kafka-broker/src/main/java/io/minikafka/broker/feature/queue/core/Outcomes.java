@@ -6,17 +6,13 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.List;
 
-/** Applies the outcome of a delivery to its records, and counts the outcomes of each kind. */
+/** Applies the outcome of a delivery to its records, and counts the records that are finished. */
 final class Outcomes {
     private final Unfinished runs;
     private final Settlement settlement;
 
-    long delivered;
     long expired;
     private long accepted;
-    private long released;
-    private long timedOut;
-    private long rejected;
     private long died;
     private long dropped;
 
@@ -54,7 +50,6 @@ final class Outcomes {
             }
             case RELEASE -> release(run, said, settings, now);
             case REJECT -> {
-                rejected += run.records;
                 run.failures++;
                 die(run, said.reason().isEmpty() ? "a worker rejected it" : said.reason(), settings);
             }
@@ -63,12 +58,10 @@ final class Outcomes {
     }
 
     void timeOut(LiveRun run, QueueSettings settings, QueueTime now) {
-        timedOut += run.records;
         failWithoutVerdict(run, "the lock of the last allowed delivery expired", settings, now);
     }
 
     void abandon(LiveRun run, QueueSettings settings, QueueTime now) {
-        released += run.records;
         failWithoutVerdict(run, "the worker of the last allowed delivery left", settings, now);
     }
 
@@ -90,7 +83,7 @@ final class Outcomes {
     }
 
     Totals totals() {
-        return new Totals(delivered, accepted, released, timedOut, rejected, died, dropped, expired);
+        return new Totals(accepted, died, dropped, expired);
     }
 
     private void check(Acknowledgement said, long next, QueueSettings settings) {
@@ -118,7 +111,6 @@ final class Outcomes {
     }
 
     private void release(LiveRun run, Acknowledgement said, QueueSettings settings, QueueTime now) {
-        released += run.records;
         if (said.delayMs() == Acknowledgement.UNTRIED) {
             runs.offer(run);
         } else {

@@ -23,20 +23,11 @@ public record QueueCounts(
     /**
      * Records since the partition was loaded.
      *
-     * @param released by a worker, or because it is gone
      * @param died rejected, or failed for the last time
      * @param dropped dead, and finished without a dead letter
      * @param expired unfinished when retention or {@code deleteRecords} removed them
      */
-    public record Totals(
-            long delivered,
-            long accepted,
-            long released,
-            long timedOut,
-            long rejected,
-            long died,
-            long dropped,
-            long expired) {}
+    public record Totals(long accepted, long died, long dropped, long expired) {}
 
     /**
      * A bound that is reached.

@@ -187,7 +187,6 @@ public final class QueuePartition {
             offset = Math.max(offset, batch.last() + 1);
         }
         Acquired acquired = taken.result();
-        outcomes.delivered += acquired.records();
         throttle.delivered(acquired, settings);
         return acquired;
     }

@@ -148,7 +148,7 @@ final class QueuePartitionTest {
         queue.settle();
         assertThat(queue.partition.takeDead(9))
                 .containsExactly(new DeadRun(0, 0, 3, "the last allowed delivery was released"));
-        assertThat(queue.counts().totals()).isEqualTo(new Totals(7, 0, 3, 2, 0, 1, 0, 0));
+        assertThat(queue.counts().totals()).isEqualTo(new Totals(0, 1, 0, 0));
     }
 
     @Test
@@ -214,7 +214,7 @@ final class QueuePartitionTest {
         queue.end += 5;
 
         assertThat(queue.counts())
-                .isEqualTo(new QueueCounts(0, 8, 1, 1, 1, 3, 1, new Totals(3, 0, 1, 0, 1, 1, 0, 0), Optional.empty()));
+                .isEqualTo(new QueueCounts(0, 8, 1, 1, 1, 3, 1, new Totals(0, 1, 0, 0), Optional.empty()));
     }
 
     @Test
