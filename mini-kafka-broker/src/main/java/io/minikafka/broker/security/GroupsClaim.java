@@ -58,6 +58,7 @@ public record GroupsClaim(String name) {
     /** Whether its subject is the client itself, in the words of RFC 9068 and Cognito, Okta, Entra ID or Auth0. */
     static boolean isOfApplication(Map<String, Object> claims) {
         return claims.get("sub") instanceof String subject
+                && !IdentityClaims.isOfOktaUser(claims)
                 && Stream.of("client_id", "cid", "oid", "azp")
                         .map(claims::get)
                         .anyMatch(id -> id != null && (subject.equals(id) || subject.equals(id + "@clients")));

@@ -5,9 +5,11 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Which claims of a token say who its owner is.
@@ -19,6 +21,7 @@ import java.util.function.UnaryOperator;
 public record IdentityClaims(List<String> userClaims, Optional<String> groupsClaim, Map<String, String> prefixes) {
     private static final String EMAIL = "email";
     private static final String VERIFIED = "email_verified";
+    private static final String SERVICE_ACCOUNT = "service-account-";
     private static final List<String> BY_SCOPE =
             List.of("preferred_username", EMAIL, "name", "nickname", "phone_number", "upn", "oid");
 
@@ -39,11 +42,32 @@ public record IdentityClaims(List<String> userClaims, Optional<String> groupsCla
      * only applications may skip such a claim, and Okta's access tokens, whose {@code sub} is the login.
      */
     String userClaimIn(Map<String, Object> claims) {
-        boolean maySkip = GroupsClaim.isOfApplication(claims) || claims.keySet().containsAll(List.of("uid", "cid"));
+        boolean maySkip = GroupsClaim.isOfApplication(claims) || isOfOktaUser(claims);
         return userClaims.stream()
                 .filter(name -> claims.get(name) != null || (BY_SCOPE.contains(name) && !maySkip))
                 .findFirst()
                 .orElse(userClaims.get(0));
+    }
+
+    static boolean isOfOktaUser(Map<String, Object> claims) {
+        return claims.keySet().containsAll(List.of("uid", "cid"));
+    }
+
+    /** The client to which a token was issued. A token that does not say so is for that client alone, as ID tokens are. */
+    static List<?> clientsOf(Map<String, Object> claims) {
+        return Stream.of("azp", "client_id", "cid", "appid", "aud")
+                .map(claims::get)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .<List<?>>map(claim -> claim instanceof List<?> list ? list : List.of(claim))
+                .orElse(List.of());
+    }
+
+    /** Whether the owner of a token has the name of its client, and is no person by the claims of Okta and Cognito. */
+    boolean namesItsClient(Map<String, Object> claims) {
+        return clientsOf(claims).contains(claims.get(userClaimIn(claims)))
+                && !isOfOktaUser(claims)
+                && !(claims.containsKey("token_use") && !GroupsClaim.isOfApplication(claims));
     }
 
     /** Whether further claims of the same user could not change the result of {@link #read}. */
@@ -75,6 +99,14 @@ public record IdentityClaims(List<String> userClaims, Optional<String> groupsCla
             throw new Refusal(
                     "its " + VERIFIED + " is not true, so anybody may have entered its email",
                     "verify the address at the provider, or name another claim in " + JwtConfig.USER_CLAIM.name());
+        }
+        boolean isOfKeycloak = claims.containsKey("typ") && claims.containsKey("azp");
+        if (isOfKeycloak
+                && user.startsWith(SERVICE_ACCOUNT)
+                && !user.equalsIgnoreCase(SERVICE_ACCOUNT + claims.get("azp"))) {
+            throw new Refusal(
+                    "its " + userClaim + " is that of another client's service account",
+                    "rename the user at the provider");
         }
         UnaryOperator<String> naming = name -> withPrefix(String.valueOf(claims.get("iss")), name);
         Optional<List<String>> groups = groupsClaim.map(name -> new GroupsClaim(name).read(claims, naming));

@@ -6,6 +6,7 @@ import io.minikafka.common.error.ErrorCode;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jose4j.jwa.AlgorithmConstraints.ConstraintType;
@@ -36,8 +37,8 @@ public final class JsonWebTokens {
     private final ProviderKeys keys;
     private final TokenRefusals refusals;
 
-    /** Whose token it is, and until when. */
-    record Owner(Identity user, long expiresMs) {}
+    /** Whose token it is, until when, and whether that is the client to which it was issued. */
+    record Owner(Identity user, long expiresMs, boolean isClient) {}
 
     /**
      * @param reader one thread, which gets the keys of the provider
@@ -90,18 +91,40 @@ public final class JsonWebTokens {
         if (config.audience().isEmpty()) {
             rules.setSkipDefaultAudienceValidation();
         } else {
-            rules.setExpectedAudience(config.audience().toArray(new String[0]));
+            rules.setExpectedAudience(false, config.audience().toArray(new String[0]));
         }
         if (!config.issuers().isEmpty()) {
             rules.setExpectedIssuers(true, config.issuers().toArray(new String[0]));
         }
         try {
             JwtClaims claims = rules.build().processToClaims(token);
-            return new Owner(userOf(claims), claims.getExpirationTime().getValueInMillis());
+            Map<String, Object> all = claims.getClaimsMap();
+            checkClient(all);
+            return new Owner(
+                    userOf(all),
+                    claims.getExpirationTime().getValueInMillis(),
+                    config.claims().namesItsClient(all));
         } catch (InvalidJwtException e) {
             throw refusals.of(e);
         } catch (MalformedClaimException e) {
             throw refusals.of("its exp is no number");
+        }
+    }
+
+    /** The access tokens of Cognito have their {@code client_id} in place of an audience. */
+    private void checkClient(Map<String, Object> claims) {
+        boolean lacksAudience = claims.get("aud") == null && !config.audience().isEmpty();
+        if (lacksAudience
+                && !(claims.get("client_id") instanceof String id
+                        && config.audience().contains(id))) {
+            throw refusals.ofAudience(claims);
+        }
+        List<?> issuedTo = IdentityClaims.clientsOf(claims);
+        if (!config.clients().isEmpty() && config.clients().stream().noneMatch(issuedTo::contains)) {
+            throw refusals.of(
+                    "it was issued to another client",
+                    "that is " + TokenRefusals.shown(issuedTo) + ", and " + JwtConfig.CLIENTS.name() + " is "
+                            + config.clients());
         }
     }
 
@@ -111,11 +134,11 @@ public final class JsonWebTokens {
                 "it is for " + TokenRefusals.shown(user.principal()));
     }
 
-    private Identity userOf(JwtClaims claims) {
+    private Identity userOf(Map<String, Object> claims) {
         try {
-            return config.claims().read(claims.getClaimsMap());
+            return config.claims().read(claims);
         } catch (BrokerException e) {
-            throw refusals.ofOwner(e.getMessage(), claims.getClaimsMap());
+            throw refusals.ofOwner(e.getMessage(), claims);
         }
     }
 }

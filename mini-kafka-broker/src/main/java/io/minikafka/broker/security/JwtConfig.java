@@ -1,5 +1,6 @@
 package io.minikafka.broker.security;
 
+import io.minikafka.common.acl.Acl;
 import io.minikafka.common.client.TokenEndpoint;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.Key;
@@ -15,19 +16,22 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * Which JSON web tokens count as logins. The settings are those of Apache Kafka.
+ * Which JSON web tokens count as logins. Most settings are those of Apache Kafka.
  *
  * @param keys where the public keys are with which tokens are signed
  * @param issuers empty for any
  * @param audience empty for any
+ * @param clients to which tokens may be issued; empty for any
  */
 public record JwtConfig(
         URI keys,
         Duration refreshInterval,
         List<String> issuers,
         List<String> audience,
+        List<String> clients,
         IdentityClaims claims,
         int clockSkewSeconds,
         ProviderTls tls) {
@@ -48,6 +52,11 @@ public record JwtConfig(
             "",
             Parser.anyNumberOf(Parser.word()),
             "Accepted audiences. A token must name one of them, so that tokens issued for other services are rejected");
+    static final Key<List<String>> CLIENTS = new Key<>(
+            "sasl.oauthbearer.expected.client.id",
+            "",
+            Parser.anyNumberOf(Parser.word()),
+            "Accepted clients, for providers that give the audience to others too. If set, a token's azp, client_id, cid, appid or else aud must name one");
     private static final Key<Boolean> ANY_AUDIENCE = new Key<>(
             "sasl.oauthbearer.allow.unverified.audience",
             "false",
@@ -101,6 +110,7 @@ public record JwtConfig(
             KEYS_URL,
             REFRESH_MS,
             AUDIENCE,
+            CLIENTS,
             ANY_AUDIENCE,
             ISSUER,
             ANY_ISSUER,
@@ -123,7 +133,14 @@ public record JwtConfig(
         URI url = url(s.get(KEYS_URL));
         if (s.get(AUDIENCE).isEmpty() && !s.get(ANY_AUDIENCE)) {
             throw new ConfigException(KEYS_URL.name() + " needs " + AUDIENCE.name() + ": " + AUDIENCE.meaning()
-                    + ". If the provider's tokens have no audience, set " + ANY_AUDIENCE.name() + "=true");
+                    + ". If the provider's tokens have no audience, list their client_id there, or set "
+                    + ANY_AUDIENCE.name() + "=true");
+        }
+        if (s.get(AUDIENCE).isEmpty()
+                && s.get(CLIENTS).isEmpty()
+                && s.get(USER_CLAIM).size() > 1) {
+            throw new ConfigException(USER_CLAIM.name() + " has several claims, so a person could have the name of an"
+                    + " application; list the client ids of commands and applications in " + AUDIENCE.name());
         }
         if (s.get(ISSUER).isEmpty() && !(s.get(ANY_ISSUER) && s.get(PREFIXES).isEmpty())) {
             throw new ConfigException(KEYS_URL.name() + " needs " + ISSUER.name() + ": " + ISSUER.meaning()
@@ -134,9 +151,18 @@ public record JwtConfig(
                 Duration.ofMillis(s.get(REFRESH_MS)),
                 s.get(ISSUER),
                 s.get(AUDIENCE),
+                s.get(CLIENTS),
                 IdentityClaims.of(s),
                 s.get(SKEW_SECONDS),
                 tls(s, tlsOptions)));
+    }
+
+    /** The principals that its clients could have. An audience is a client id at many providers. */
+    Stream<String> principalsOfClients() {
+        return (issuers.isEmpty() ? Stream.of("") : issuers.stream())
+                .map(issuer -> claims.prefixes().getOrDefault(issuer, ""))
+                .flatMap(prefix ->
+                        Stream.concat(audience.stream(), clients.stream()).map(id -> Acl.principal(prefix + id)));
     }
 
     /** How the broker connects to the provider. */

@@ -229,16 +229,17 @@ public final class Logins {
                 .prepare(token)
                 .thenCompose(ready -> attempts.runForToken(new LoginAttempts.Attempt("", host, OAUTHBEARER), () -> {
                     JsonWebTokens.Owner owner = jsonWebTokens.ownerOf(token);
-                    return ofProvider(owner.user(), owner.expiresMs(), host, OAUTHBEARER)
+                    return ofProvider(owner, host, OAUTHBEARER)
                             .orElseThrow(() -> jsonWebTokens.nameIsTaken(owner.user()));
                 }));
     }
 
-    /** The login of a provider's user. Empty if the broker has a user with that name, and it ends when the broker gets one. */
-    Optional<Login> ofProvider(Identity user, long expiresMs, String host, String mechanism) {
-        return outside.allowsToken(user, image.get())
-                ? Optional.of(
-                        new Login(access(user, host, mechanism), expiresMs, now -> outside.allowsToken(user, now)))
+    /** The login of a provider's user. Empty if another user or a client has that name, and it ends when the broker gets such a user. */
+    Optional<Login> ofProvider(JsonWebTokens.Owner owner, String host, String mechanism) {
+        Identity user = owner.user();
+        return outside.allowsToken(user, image.get()) && (owner.isClient() || !outside.isOfClient(user))
+                ? Optional.of(new Login(
+                        access(user, host, mechanism), owner.expiresMs(), now -> outside.allowsToken(user, now)))
                 : Optional.empty();
     }
 

@@ -8,10 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
 /**
- * Keeps identity providers and certificate authorities from naming the broker's own users. A token is no stored or listener user.
- * A certificate may share the ACLs of one, as in Kafka. It needs {@code super.users} for the name of an administrator, and with
+ * Keeps identity providers and certificate authorities from naming the broker's own users. A token is no stored or listener user,
+ * and no other client of any listener. A certificate may share the ACLs of one, as in Kafka. It needs {@code super.users} for the name of an administrator, and with
  * {@code authorization=off} for that of any stored user, whose password it could change.
  *
  * <p>Threads: any. Event loops add and remove connections, hence the concurrent map.
@@ -20,6 +21,7 @@ public final class OutsideNames {
     private final Set<String> superUsers;
     private final Authorization authorization;
     private final List<SaslConfig> listeners;
+    private final Set<String> clients; // principals
     private final Map<Channel, String> certified = new ConcurrentHashMap<>();
     private volatile SecurityImage image = SecurityImage.EMPTY; // written by the thread that applies metadata
 
@@ -28,6 +30,10 @@ public final class OutsideNames {
         this.superUsers = superUsers;
         this.authorization = authorization;
         this.listeners = listeners;
+        this.clients = listeners.stream()
+                .flatMap(sasl -> sasl.provider().stream())
+                .flatMap(JwtConfig::principalsOfClients)
+                .collect(Collectors.toSet());
     }
 
     /** Where no password works, an entry of {@code super.users} can only mean the provider's user, who may be the last administrator. */
@@ -36,6 +42,10 @@ public final class OutsideNames {
         return now.users().containsKey(name)
                 ? superUsers.contains(user.principal()) && listeners.stream().noneMatch(SaslConfig::takesPasswords)
                 : listeners.stream().allMatch(sasl -> sasl.passwordOf(name).isEmpty());
+    }
+
+    boolean isOfClient(Identity user) {
+        return clients.contains(user.principal());
     }
 
     boolean allowsCertificate(String user) {

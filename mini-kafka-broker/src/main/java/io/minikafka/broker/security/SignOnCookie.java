@@ -44,4 +44,8 @@ record SignOnCookie(Identity identity, long expiresMs) {
             throw new UncheckedIOException(e); // cannot happen: a broker has written it
         }
     }
+
+    JsonWebTokens.Owner owner() {
+        return new JsonWebTokens.Owner(identity, expiresMs, false);
+    }
 }

@@ -98,7 +98,7 @@ public final class SingleSignOn {
                             + value.length() + " bytes (allowed: " + SignOnCookie.MAX_CHARS + ")",
                     "let the provider send only the groups that are assigned to this application");
         }
-        if (logins.ofProvider(identity, cookie.expiresMs(), host, MECHANISM).isEmpty()) {
+        if (logins.ofProvider(cookie.owner(), host, MECHANISM).isEmpty()) {
             throw Failure.refusal("the ID token is refused: " + TokenRefusals.TAKEN, TokenRefusals.TAKEN_REMEDY);
         }
         return value;
@@ -121,7 +121,7 @@ public final class SingleSignOn {
     public Optional<Login> withCookie(String value, String host) {
         return SignOnCookie.read(signer, value)
                 .filter(cookie -> cookie.expiresMs() > clock.millis() && isValid(cookie, image.get()))
-                .flatMap(cookie -> logins.ofProvider(cookie.identity(), cookie.expiresMs(), host, Logins.COOKIE)
+                .flatMap(cookie -> logins.ofProvider(cookie.owner(), host, Logins.COOKIE)
                         .map(login -> new Login(
                                 login.access(), login.expiresMs(), login.valid().and(now -> isValid(cookie, now)))));
     }

@@ -24,9 +24,9 @@ import org.slf4j.LoggerFactory;
  * <p>Threads: any.
  */
 final class TokenRefusals {
-    static final String TAKEN = "its user name is that of a stored or listener user";
+    static final String TAKEN = "its user name is that of a stored or listener user, or of an application";
     static final String TAKEN_REMEDY = "log in with that user's password, or have an administrator remove the user;"
-            + " users remove NAME --keep-acls leaves the ACLs to the provider's user";
+            + " users remove NAME --keep-acls leaves the ACLs to the provider's user. A person with a client's id needs another name";
 
     private static final Logger LOG = LoggerFactory.getLogger(TokenRefusals.class);
     private static final int MAX_VALUE_CHARS = 200;
@@ -84,11 +84,8 @@ final class TokenRefusals {
         if (e.hasErrorCode(ErrorCodes.NOT_YET_VALID)) {
             return of("it is not valid yet", "nbf is " + shown(claims.get("nbf")));
         }
-        if (e.hasErrorCode(ErrorCodes.AUDIENCE_INVALID) || e.hasErrorCode(ErrorCodes.AUDIENCE_MISSING)) {
-            return of(
-                    "it is for another audience",
-                    "aud is " + shown(claims.get("aud")) + ", and sasl.oauthbearer.expected.audience is "
-                            + config.audience());
+        if (e.hasErrorCode(ErrorCodes.AUDIENCE_INVALID)) {
+            return ofAudience(claims);
         }
         if (e.hasErrorCode(ErrorCodes.ISSUER_INVALID) || e.hasErrorCode(ErrorCodes.ISSUER_MISSING)) {
             return of(
@@ -97,6 +94,13 @@ final class TokenRefusals {
                             + config.issuers());
         }
         return of("one of its headers or claims is malformed");
+    }
+
+    BrokerException ofAudience(Map<String, Object> claims) {
+        return of(
+                "it is for another audience",
+                "aud is " + shown(claims.get("aud")) + ", client_id is " + shown(claims.get("client_id"))
+                        + ", and sasl.oauthbearer.expected.audience is " + config.audience());
     }
 
     BrokerException of(String reason, String details) {

@@ -259,6 +259,7 @@ final class BrokerConfigTest {
                 "secret"));
         properties.put("sasl.oauthbearer.allow.unverified.audience", "true"); // see ListenerProviderTest
         properties.put("sasl.oauthbearer.allow.unverified.issuer", "true");
+        properties.put("sasl.oauthbearer.expected.client.id", "billing"); // see DocumentedProvidersTest
         properties.put("sasl.oauthbearer.issuer.prefixes", "id=staff,https://id.example=staff");
         properties.put("sasl.oauthbearer.truststore.location", "/provider");
         properties.put("sasl.oauthbearer.truststore.password", "secret");

@@ -82,7 +82,7 @@ final class ListenerProviderTest {
 
         assertThat(provider("INT").orElseThrow())
                 .hasToString("JwtConfig[keys=https://other/keys, refreshInterval=PT1.045S, issuers=[id], "
-                        + "audience=[here, there], claims=IdentityClaims[userClaims=[name], groupsClaim=Optional[roles], prefixes={}], clockSkewSeconds=46, "
+                        + "audience=[here, there], clients=[], claims=IdentityClaims[userClaims=[name], groupsClaim=Optional[roles], prefixes={}], clockSkewSeconds=46, "
                         + "tls=[ssl.truststore.location, ssl.truststore.password]]");
     }
 

@@ -116,7 +116,7 @@ final class JsonWebTokensTest {
     void aTokenNamesItsUserUntilItExpires() throws JoseException {
         String token = signed(claims(), FIRST);
 
-        assertThat(owner(token)).isEqualTo(new JsonWebTokens.Owner(ANN, nowMs + 60_000));
+        assertThat(owner(token)).isEqualTo(new JsonWebTokens.Owner(ANN, nowMs + 60_000, false));
         nowMs += 91_000;
         assertThatThrownBy(() -> owner(token)).hasMessageContaining("it has expired");
     }
@@ -347,6 +347,31 @@ final class JsonWebTokensTest {
 
         assertThat(owner(signed(without, FIRST)).user()).isEqualTo(ANN);
         assertThat(owner(signed(claims(), FIRST)).user()).isEqualTo(ANN);
+    }
+
+    @Test
+    void theClientIdStandsOnlyForAMissingAudience() throws JoseException {
+        JwtClaims claims = claims();
+        claims.setClaim("client_id", "mini-kafka");
+        claims.setAudience("shop");
+        assertRefused(signed(claims, FIRST), "it is for another audience", "aud is \"shop\"");
+
+        claims.unsetClaim("aud");
+        assertThat(owner(signed(claims, FIRST)).user()).isEqualTo(ANN);
+
+        claims.setClaim("client_id", "shop");
+        assertRefused(signed(claims, FIRST), "it is for another audience", "client_id is \"shop\"");
+    }
+
+    @Test
+    void severalClaimsForNamesNeedAListOfTheClients() {
+        settings.remove("sasl.oauthbearer.expected.audience");
+        settings.put("sasl.oauthbearer.allow.unverified.audience", "true");
+        settings.put("sasl.oauthbearer.sub.claim.name", "cognito:username,username,sub");
+
+        assertThatThrownBy(() -> tokens(Runnable::run))
+                .isInstanceOf(ConfigException.class)
+                .hasMessageContaining("a person could have the name of an application");
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.minikafka.cli.connection;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.common.client.TokenEndpoint;
+import io.minikafka.common.config.Secret;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
@@ -100,6 +101,7 @@ public final class SavedTokens {
         Map<String, String> values = new HashMap<>(Map.of(
                 "issuer", given.issuer().url(),
                 "client.id", given.issuer().clientId(),
+                "client.secret", given.issuer().secret().value(),
                 "authority", given.issuer().authority(),
                 "token.endpoint", given.tokenEndpoint(),
                 "command", given.command()));
@@ -197,7 +199,8 @@ public final class SavedTokens {
                     "the token has expired, and the identity provider gave no refresh token",
                     again + "; some providers give one for the scope offline_access");
         }
-        Issuer issuer = new Issuer(values.get("issuer"), values.get("client.id"), values.get("authority"));
+        Secret secret = new Secret(values.getOrDefault("client.secret", ""));
+        Issuer issuer = new Issuer(values.get("issuer"), values.get("client.id"), secret, values.get("authority"));
         TokenEndpoint endpoint =
                 issuer.endpoint("the saved token endpoint", values.get("token.endpoint"), error -> again);
         String form = issuer.form(Map.of("grant_type", "refresh_token", "refresh_token", values.get("refresh.token")));

@@ -8,8 +8,11 @@ import io.minikafka.cli.failure.ShellWord;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.client.TokenEndpoint;
+import io.minikafka.common.config.Secret;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.rpc.JsonObject;
+import io.minikafka.common.text.UserText;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.List;
@@ -39,11 +42,17 @@ final class DeviceFlow {
                     "Logs in at this OpenID Connect provider instead of with a password. You confirm a code in a browser on any machine.")
     private String url;
 
-    @Option(
-            names = "--client-id",
-            paramLabel = "ID",
-            description = "The public client of the commands at the provider.")
+    @Option(names = "--client-id", paramLabel = "ID", description = "The client of the commands at the provider.")
     private String clientId;
+
+    @Option(
+            names = "--client-secret-file",
+            paramLabel = "FILE",
+            description = "A file with the secret of that client, which Google demands.")
+    private Path secretFile;
+
+    @Option(names = "--no-device-flow", description = "Has you paste an address instead of confirming a code.")
+    private boolean noDeviceFlow;
 
     @Option(
             names = "--scope",
@@ -65,7 +74,13 @@ final class DeviceFlow {
     /** @throws CliException if the options do not fit together */
     boolean isChosen(ParseResult given) {
         for (String option : url == null
-                ? List.of("--client-id", "--scope", "--audience", "--issuer-ca-file")
+                ? List.of(
+                        "--client-id",
+                        "--client-secret-file",
+                        "--no-device-flow",
+                        "--scope",
+                        "--audience",
+                        "--issuer-ca-file")
                 : List.of("--user", "--mechanism")) {
             if (given.hasMatchedOption(option)) {
                 throw CliException.usage(
@@ -92,6 +107,7 @@ final class DeviceFlow {
         Issuer issuer = new Issuer(
                 url.replaceFirst("/$", ""),
                 clientId,
+                secret(),
                 caFile == null ? "" : Login.authority("--issuer-ca-file", caFile));
         TokenEndpoint discovery =
                 issuer.endpoint("--issuer", issuer.url() + "/.well-known/openid-configuration", DeviceFlow::remedy);
@@ -104,26 +120,38 @@ final class DeviceFlow {
         }
         String tokenUrl = discovery.required(document, "token_endpoint");
         TokenEndpoint tokens = issuer.endpoint("the provider's token_endpoint", tokenUrl, DeviceFlow::remedy);
-        String request =
-                issuer.form(audience == null ? Map.of("scope", scope) : Map.of("scope", scope, "audience", audience));
-        if (!document.has(DEVICES)) {
+        Map<String, String> request =
+                audience == null ? Map.of("scope", scope) : Map.of("scope", scope, "audience", audience);
+        if (noDeviceFlow || !document.has(DEVICES)) {
             String page = discovery.required(document, "authorization_endpoint");
-            String form = new PastedCode(issuer, streams).ask(page + (page.contains("?") ? "&" : "?") + request);
+            String form = new PastedCode(issuer, streams)
+                    .ask(page + (page.contains("?") ? "&" : "?") + issuer.query(request));
             JsonObject answer = tokens.post(Map.of(), form, Set.of());
             tokens.required(answer, "access_token");
             return new SavedTokens.Grant(issuer, tokenUrl, answer, command() + otherArguments);
         }
         TokenEndpoint devices =
                 issuer.endpoint("the provider's " + DEVICES, discovery.required(document, DEVICES), DeviceFlow::remedy);
-        JsonObject code = devices.post(Map.of(), request, Set.of());
+        JsonObject code = devices.post(Map.of(), issuer.form(request), Set.of());
         String form = issuer.form(Map.of("grant_type", GRANT, "device_code", devices.required(code, "device_code")));
         String page = devices.required(
                 code, PAGES.stream().filter(code::has).findFirst().orElse("verification_uri"));
         streams.err()
                 .println(SafeText.of(
                         "Open " + page + " in a browser, and confirm the code " + devices.required(code, "user_code")));
+        streams.err().println("If the provider blocks that, repeat the command with --no-device-flow");
         streams.err().flush();
         return new SavedTokens.Grant(issuer, tokenUrl, poll(tokens, form, code), command() + otherArguments);
+    }
+
+    private Secret secret() {
+        try {
+            return new Secret(
+                    secretFile == null ? "" : UserText.read(secretFile).strip());
+        } catch (IOException e) {
+            throw CliException.usage(
+                    "--client-secret-file: " + secretFile + " cannot be read", "name a text file with only the secret");
+        }
     }
 
     private static JsonObject poll(TokenEndpoint tokens, String form, JsonObject code) throws InterruptedException {
@@ -168,16 +196,21 @@ final class DeviceFlow {
         return "mini-kafka login --issuer " + ShellWord.of(url) + " --client-id " + ShellWord.of(clientId)
                 + (scope.equals("openid") ? "" : " --scope " + ShellWord.of(scope))
                 + (audience == null ? "" : " --audience " + ShellWord.of(audience))
-                + (caFile == null
-                        ? ""
-                        : " --issuer-ca-file "
-                                + ShellWord.of(caFile.toAbsolutePath().toString()));
+                + (noDeviceFlow ? " --no-device-flow" : "")
+                + option("--client-secret-file", secretFile)
+                + option("--issuer-ca-file", caFile);
+    }
+
+    private static String option(String name, Path file) {
+        return file == null
+                ? ""
+                : " " + name + " " + ShellWord.of(file.toAbsolutePath().toString());
     }
 
     private static String remedy(String error) {
         return switch (error) {
             case "invalid_client", "unauthorized_client", "unsupported_grant_type", "invalid_request" ->
-                "check --client-id, and that the provider allows this client the device flow without a secret and without PKCE";
+                "check --client-id; a client with a secret needs --client-secret-file, and one that may not use the device flow without PKCE needs --no-device-flow";
             case "invalid_scope" -> "check --scope";
             case "access_denied", "expired_token", "invalid_grant" -> "repeat the command for a new code";
             case TokenEndpoint.UNTRUSTED -> "name its authority with --issuer-ca-file FILE";

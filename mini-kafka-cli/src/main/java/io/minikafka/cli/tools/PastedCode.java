@@ -15,7 +15,7 @@ import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The authorization code flow with PKCE, for a provider without the device flow. The user pastes the response, so no port is needed. */
+/** The authorization code flow with PKCE, where the device flow is missing or blocked. The user pastes the response, so no port is needed. */
 record PastedCode(Issuer issuer, Streams streams) {
     private static final String REDIRECT = "http://localhost/mini-kafka";
     private static final Pattern CODE = Pattern.compile("[?&]code=((?:[^&#%\\s]|%\\p{XDigit}{2})++)");
@@ -24,16 +24,19 @@ record PastedCode(Issuer issuer, Streams streams) {
     String ask(String url) throws GeneralSecurityException {
         String verifier = UUID.randomUUID() + "-" + UUID.randomUUID();
         byte[] hash = MessageDigest.getInstance("SHA-256").digest(verifier.getBytes(UTF_8));
-        String page =
-                url + "&response_type=code&redirect_uri=" + REDIRECT + "&code_challenge_method=S256&code_challenge="
-                        + Base64.getUrlEncoder().withoutPadding().encodeToString(hash);
+        String state = "state=" + UUID.randomUUID(); // Okta demands it
+        String page = url + "&" + state + "&response_type=code&redirect_uri=" + REDIRECT
+                + "&code_challenge_method=S256&code_challenge="
+                + Base64.getUrlEncoder().withoutPadding().encodeToString(hash);
         streams.err().println(SafeText.of("Open " + page + " in a browser, and sign in."));
         streams.err().println("The browser then fails to load " + REDIRECT + ". Paste its whole address here:");
         streams.err().flush();
-        Matcher code = CODE.matcher(streams.readLine().orElse(""));
-        if (!code.find()) {
+        String address = streams.readLine().orElse("");
+        Matcher code = CODE.matcher(address);
+        if (!code.find() || !address.contains(state)) {
             throw CliException.usage(
-                    "that address has no code", "the provider must allow the client the redirect URI " + REDIRECT);
+                    "that address has no code for this login",
+                    "the provider must allow the client the redirect URI " + REDIRECT);
         }
         return "grant_type=authorization_code&redirect_uri=" + REDIRECT + "&code_verifier=" + verifier + "&"
                 + issuer.form(Map.of("code", URLDecoder.decode(code.group(1), UTF_8)));

@@ -14,6 +14,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jose4j.jwk.JsonWebKey.OutputControlLevel;
 import org.jose4j.jwk.JsonWebKeySet;
@@ -23,10 +24,23 @@ import org.jose4j.lang.JoseException;
 
 /**
  * A mock of a provider that cannot run here. Its claims depend on the token, the scopes and the audience as the provider's
- * documentation says. It checks no secret, and its person is Ann of the group payments.
+ * documentation says. Its person belongs to the group payments.
  */
 final class DocumentedProvider implements AutoCloseable {
+    /** A client that has nothing to do with the broker. */
+    static final String UNRELATED = "shop";
+
+    /** Of the client commands, at Google. */
+    static final String SECRET = "the+secret&of commands";
+
     private static final List<String> GROUPS = List.of("payments");
+    private static final String SERVICE_ACCOUNTS = ".iam.gserviceaccount.com";
+
+    /** The name that the person has chosen. */
+    volatile String person = "ann";
+
+    /** Where Dex has found the person. */
+    volatile String connector = "github";
 
     /** Where the address of the page is in the answer of the device flow. */
     volatile String pageField = "verification_uri";
@@ -36,7 +50,7 @@ final class DocumentedProvider implements AutoCloseable {
     private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     private final Map<String, Map<String, String>> requests = new ConcurrentHashMap<>(); // by client
 
-    private enum Kind {
+    enum Kind {
         ID_TOKEN,
         USER_INFO,
         PERSON,
@@ -77,68 +91,125 @@ final class DocumentedProvider implements AutoCloseable {
         Map<String, String> request = requests.get(client);
         List<String> scopes = List.of(request.getOrDefault("scope", "").split(" ", -1));
         return switch (name) {
+            case "Keycloak" -> keycloak(kind, client);
+            case "oidc-provider" -> standard(kind, client);
             case "Okta" -> okta(kind, client);
             case "Entra ID" -> entra(kind, client, scopes);
             case "Auth0" -> auth0(kind, client, request.getOrDefault("audience", ""));
             case "Cognito" -> cognito(kind, client);
-            case "Dex" -> byScope(client, scopes, kind == Kind.APPLICATION ? client : "ann", "groups");
-            default ->
-                byScope(client, scopes, kind == Kind.APPLICATION ? "ak-billing-client_credentials" : "ann", "profile");
+            case "Google" -> google(kind, client, scopes);
+            case "Dex" ->
+                kind == Kind.APPLICATION
+                        ? byScope(client, scopes, "hash-of-" + client, client, "groups")
+                        : byScope(client, scopes, "hash-of-" + person + "-at-" + connector, dexName(), "groups");
+            default -> {
+                String user = kind == Kind.APPLICATION ? "ak-" + client + "-client_credentials" : person;
+                yield byScope(client, scopes, "hash-of-" + user, user, "profile");
+            }
         };
     }
 
-    private static Map<String, Object> okta(Kind kind, String client) {
+    private String dexName() {
+        return connector.equals("saml") ? "" : person;
+    }
+
+    /** Only the clients with the manual's scope get the broker's audience. */
+    private Map<String, Object> keycloak(Kind kind, String client) {
+        String user = kind == Kind.APPLICATION ? "service-account-" + client : person;
+        String audience = kind == Kind.ID_TOKEN ? client : client.equals(UNRELATED) ? "account" : "mini-kafka";
+        String type = kind == Kind.ID_TOKEN ? "ID" : "Bearer";
+        return Map.of(
+                "sub",
+                "0a-1",
+                "typ",
+                type,
+                "azp",
+                client,
+                "aud",
+                audience,
+                "preferred_username",
+                user,
+                "groups",
+                GROUPS);
+    }
+
+    /** RFC 9068. */
+    private Map<String, Object> standard(Kind kind, String client) {
+        return switch (kind) {
+            case APPLICATION -> Map.of("sub", client, "client_id", client, "aud", "mini-kafka");
+            case PERSON -> Map.of("sub", person, "client_id", client, "aud", "mini-kafka", "groups", GROUPS);
+            default -> Map.of("sub", person, "aud", client, "groups", GROUPS);
+        };
+    }
+
+    private Map<String, Object> okta(Kind kind, String client) {
         return switch (kind) {
             case ID_TOKEN -> Map.of("sub", "00u1", "aud", client);
-            case USER_INFO -> Map.of("sub", "00u1", "preferred_username", "ann@example.com", "groups", GROUPS);
-            case PERSON ->
-                Map.of("sub", "ann@example.com", "uid", "00u1", "cid", client, "aud", "mini-kafka", "groups", GROUPS);
+            case USER_INFO -> Map.of("sub", "00u1", "preferred_username", person, "groups", GROUPS);
+            case PERSON -> Map.of("sub", person, "uid", "00u1", "cid", client, "aud", "mini-kafka", "groups", GROUPS);
             case APPLICATION -> Map.of("sub", client, "cid", client, "aud", "mini-kafka");
         };
     }
 
-    private static Map<String, Object> entra(Kind kind, String client, List<String> scopes) {
+    private Map<String, Object> entra(Kind kind, String client, List<String> scopes) {
         if (kind != Kind.ID_TOKEN && !scopes.contains("api://mini-kafka/.default")) {
             return Map.of("sub", "for-" + client, "aud", "graph");
         }
-        if (kind != Kind.APPLICATION && !scopes.contains("profile")) {
-            return Map.of("sub", "for-api", "aud", kind == Kind.ID_TOKEN ? client : "mini-kafka", "roles", GROUPS);
+        if (kind == Kind.APPLICATION) {
+            return Map.of("sub", "0b-2", "oid", "0b-2", "azp", client, "aud", "mini-kafka");
         }
-        return switch (kind) {
-            case ID_TOKEN -> Map.of("sub", "for-" + client, "oid", "0a-1", "aud", client, "roles", GROUPS);
-            case APPLICATION -> Map.of("sub", "0b-2", "oid", "0b-2", "azp", client, "aud", "mini-kafka");
-            default -> Map.of("sub", "for-api", "oid", "0a-1", "azp", client, "aud", "mini-kafka", "roles", GROUPS);
-        };
+        Map<String, Object> claims = new HashMap<>(
+                kind == Kind.ID_TOKEN
+                        ? Map.of("sub", "for-" + client, "aud", client, "roles", GROUPS)
+                        : Map.of("sub", "for-api", "azp", client, "aud", "mini-kafka", "roles", GROUPS));
+        if (scopes.contains("profile")) {
+            claims.putAll(Map.of("oid", "0a-1", "preferred_username", person));
+        }
+        return Map.copyOf(claims);
     }
 
-    private static Map<String, Object> auth0(Kind kind, String client, String audience) {
+    private Map<String, Object> auth0(Kind kind, String client, String audience) {
         if (kind != Kind.ID_TOKEN && audience.isEmpty()) {
             return Map.of();
         }
-        return kind == Kind.APPLICATION
-                ? Map.of("sub", client + "@clients", "azp", client, "aud", audience)
-                : Map.of(
-                        "sub",
-                        "auth0|1",
-                        "aud",
-                        kind == Kind.ID_TOKEN ? client : audience,
-                        "https://example.com/roles",
-                        GROUPS);
-    }
-
-    private static Map<String, Object> cognito(Kind kind, String client) {
+        String roles = "https://example.com/roles";
         return switch (kind) {
-            case ID_TOKEN -> Map.of("sub", "0a-1", "cognito:username", "ann", "aud", client, "cognito:groups", GROUPS);
-            case USER_INFO -> Map.of("sub", "0a-1", "username", "ann");
-            case PERSON -> Map.of("sub", "0a-1", "username", "ann", "client_id", client, "cognito:groups", GROUPS);
-            case APPLICATION -> Map.of("sub", client, "client_id", client);
+            case APPLICATION -> Map.of("sub", client + "@clients", "azp", client, "aud", audience);
+            case ID_TOKEN -> Map.of("sub", "auth0|" + person, "aud", client, roles, GROUPS);
+            default -> Map.of("sub", "auth0|" + person, "azp", client, "aud", audience, roles, GROUPS);
         };
     }
 
+    private Map<String, Object> cognito(Kind kind, String client) {
+        String groups = "cognito:groups";
+        return switch (kind) {
+            case ID_TOKEN ->
+                Map.of("sub", "0a-1", "token_use", "id", "cognito:username", person, "aud", client, groups, GROUPS);
+            case USER_INFO -> Map.of("sub", "0a-1", "username", person);
+            case PERSON ->
+                Map.of("sub", "0a-1", "token_use", "access", "username", person, "client_id", client, groups, GROUPS);
+            case APPLICATION -> Map.of("sub", client, "token_use", "access", "client_id", client);
+        };
+    }
+
+    /** A service account of any project can get an ID token for any audience. Nobody can verify such an account's address. */
+    private Map<String, Object> google(Kind kind, String client, List<String> scopes) {
+        if (kind == Kind.APPLICATION) {
+            String address = client + "@acme" + SERVICE_ACCOUNTS;
+            return Map.of("sub", client, "azp", client, "aud", "commands", "email", address, "email_verified", true);
+        }
+        Map<String, Object> claims = new HashMap<>(Map.of("sub", "1017", "azp", client, "aud", client));
+        if (scopes.contains("email")) {
+            claims.putAll(Map.of("email", person, "email_verified", !person.endsWith(SERVICE_ACCOUNTS)));
+        }
+        return kind == Kind.PERSON ? Map.of() : claims;
+    }
+
     /** Dex and Authentik make all tokens like ID tokens. */
-    private static Map<String, Object> byScope(String client, List<String> scopes, String user, String scopeOfGroups) {
-        Map<String, Object> claims = new HashMap<>(Map.of("sub", "hash-of-" + user, "aud", client));
-        if (scopes.contains("profile")) {
+    private static Map<String, Object> byScope(
+            String client, List<String> scopes, String subject, String user, String scopeOfGroups) {
+        Map<String, Object> claims = new HashMap<>(Map.of("sub", subject, "aud", client));
+        if (scopes.contains("profile") && !user.isEmpty()) {
             claims.put("preferred_username", user);
         }
         if (scopes.contains(scopeOfGroups)) {
@@ -147,11 +218,36 @@ final class DocumentedProvider implements AutoCloseable {
         return claims;
     }
 
+    /** The token that a client gets for these fields of a request. */
+    String tokenOf(Kind kind, String client, Map<String, String> request) throws IOException, JoseException {
+        requests.put(client, request);
+        return token(kind, client);
+    }
+
+    /** The OAuth error for a request, or an empty text. */
+    private String errorOf(String path, Map<String, String> form) {
+        boolean isOfCommands = "commands".equals(form.get("client_id"));
+        if (path.equals("/device") && List.of("Entra ID", "Authentik", "Google").contains(name)) {
+            return "unauthorized_client";
+        }
+        if (name.equals("Google") && path.equals("/token") && isOfCommands) {
+            return SECRET.equals(form.get("client_secret")) ? "" : "invalid_request";
+        }
+        boolean lacksState = name.equals("Okta") && !form.containsKey("state");
+        return path.equals("/authorize") && (lacksState || form.containsKey("client_secret")) ? "invalid_request" : "";
+    }
+
     private void serve(HttpExchange exchange) throws IOException, JoseException {
         String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
         Map<String, String> form = OpenIdProvider.parameters(
                 body.isEmpty() ? "?" + exchange.getRequestURI().getRawQuery() : body);
         String path = exchange.getRequestURI().getPath();
+        String error = errorOf(path, form);
+        if (!error.isEmpty()) {
+            exchange.sendResponseHeaders(400, 0);
+            exchange.getResponseBody().write(RawClient.JSON.writeValueAsBytes(Map.of("error", error)));
+            return;
+        }
         switch (path) {
             case "/keys" -> send(exchange, RawClient.JSON.readTree(keys()));
             case "/userinfo" -> send(exchange, claims(Kind.USER_INFO, "console"));
@@ -208,6 +304,7 @@ final class DocumentedProvider implements AutoCloseable {
             answer.put("access_token", token(Kind.APPLICATION, client));
         } else {
             answer.putAll(Map.of("access_token", token(Kind.PERSON, client), "id_token", token(Kind.ID_TOKEN, client)));
+            answer.put("refresh_token", "again");
         }
         return answer;
     }
@@ -219,6 +316,7 @@ final class DocumentedProvider implements AutoCloseable {
         }
         long now = System.currentTimeMillis() / 1000;
         claims.putAll(Map.of("iss", issuer(client), "iat", now, "exp", now + (kind == Kind.ID_TOKEN ? 3600 : 86_400)));
+        claims.put("jti", UUID.randomUUID().toString());
         claims.put("nonce", requests.get(client).getOrDefault("nonce", ""));
         JsonWebSignature token = new JsonWebSignature();
         token.setPayload(RawClient.JSON.writeValueAsString(claims));

@@ -3,7 +3,6 @@ package io.minikafka.it.security;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minikafka.it.cli.CliProcess;
 import io.minikafka.testing.Prerequisite;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -46,13 +45,7 @@ final class NodeProviderTest extends ProviderTestBase {
             assertThat(userOfCommands(issuer, row.loginOptions())).isEqualTo(ANN);
             assertApplicationIs("billing", row, issuer + "/token");
 
-            String first = Files.readString(saved(".token"));
-            Files.writeString(
-                    saved(".grant"), Files.readString(saved(".grant")).replaceFirst("renew.ms=\\d+", "renew.ms=0"));
-            try (CliProcess list = command("topics", "list")) {
-                assertThat(list.end().status()).as(said()).isZero();
-            }
-            assertThat(Files.readString(saved(".token"))).isNotEqualTo(first);
+            renew();
             assertThat(userOfSavedToken()).isEqualTo(ANN);
         } finally {
             node.destroyForcibly().waitFor();

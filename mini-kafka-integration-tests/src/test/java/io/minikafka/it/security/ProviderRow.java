@@ -8,7 +8,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A provider's row in the manual's table, with {@code mini-kafka} as the audience. */
-record ProviderRow(String userClaims, String groupsClaim, String consoleScope, String login, String application) {
+record ProviderRow(
+        String userClaims, String groupsClaim, String consoleScope, String login, String application, String clients) {
     static ProviderRow of(String provider) throws IOException {
         String row = Files.readAllLines(Path.of("../docs/operate/identity-provider.md")).stream()
                 .filter(line -> line.startsWith("| " + provider + " |"))
@@ -17,11 +18,14 @@ record ProviderRow(String userClaims, String groupsClaim, String consoleScope, S
         List<String> cells = Stream.of(row.replace("AUDIENCE", "mini-kafka").split("\\|", -1))
                 .map(cell -> cell.contains("`") ? cell.split("`", -1)[1] : "")
                 .toList();
-        return new ProviderRow(cells.get(2), cells.get(3), cells.get(4), cells.get(5), cells.get(6));
+        return new ProviderRow(cells.get(2), cells.get(3), cells.get(4), cells.get(5), cells.get(6), cells.get(7));
     }
 
     List<String> brokerSettings() {
         return List.of(
+                clients.isEmpty()
+                        ? "sasl.oauthbearer.expected.audience=mini-kafka"
+                        : "sasl.oauthbearer." + clients + "=commands,billing",
                 "sasl.oauthbearer.sub.claim.name=" + userClaims,
                 "sasl.oauthbearer.groups.claim.name=" + groupsClaim,
                 "console.oidc.scope=" + consoleScope);

@@ -58,8 +58,7 @@ abstract class ProviderTestBase {
     }
 
     void startBroker(ProviderRow row, String issuer, String... more) throws IOException {
-        List<String> settings = new ArrayList<>(row.brokerSettings());
-        settings.addAll(List.of(
+        List<String> settings = new ArrayList<>(List.of(
                 "authentication=required",
                 "authorization=acl",
                 "offsets.topic.num.partitions=1",
@@ -69,6 +68,7 @@ abstract class ProviderTestBase {
                 "console.oidc.issuer=" + issuer,
                 "console.oidc.client.id=console",
                 "console.oidc.client.secret=secret"));
+        settings.addAll(row.brokerSettings());
         settings.addAll(List.of(more));
         broker = TestBroker.start(folder.resolve("data"), settings.toArray(String[]::new));
     }
@@ -104,11 +104,22 @@ abstract class ProviderTestBase {
         return session.json().get("principal").asText() + " " + session.json().get("groups");
     }
 
+    /** The same, or else why the broker refuses. */
+    private static String outcomeOf(RawHttp.Response session) throws IOException {
+        return session.status() == 200 ? userIn(session) : session.message();
+    }
+
+    String outcomeOf(String token) throws IOException {
+        try (RawHttp http = new RawHttp(broker.address())) {
+            return outcomeOf(http.get("/session", "Authorization: Bearer " + token));
+        }
+    }
+
     String userOfConsole() throws IOException, InterruptedException {
         LoginPage page = new LoginPage(broker.address());
         String response = URI.create(browse(page.authorizationUrl())).getRawQuery();
-        assertThat(page.finish(response).body()).isEmpty();
-        return userIn(page.get("/session"));
+        RawHttp.Response finished = page.finish(response);
+        return finished.body().isEmpty() ? userIn(page.get("/session")) : finished.message();
     }
 
     String userOfCommands(String issuer, List<String> options) throws IOException, InterruptedException {
@@ -131,9 +142,18 @@ abstract class ProviderTestBase {
     }
 
     String userOfSavedToken() throws IOException {
-        try (RawHttp http = new RawHttp(broker.address())) {
-            return userIn(http.get("/session", "Authorization: Bearer " + Files.readString(saved(".token"))));
+        return outcomeOf(Files.readString(saved(".token")));
+    }
+
+    /** Lets a command renew the saved token. */
+    void renew() throws IOException, InterruptedException {
+        String first = Files.readString(saved(".token"));
+        Files.writeString(
+                saved(".grant"), Files.readString(saved(".grant")).replaceFirst("renew.ms=\\d+", "renew.ms=0"));
+        try (CliProcess list = command("topics", "list")) {
+            assertThat(list.end().status()).as(said()).isZero();
         }
+        assertThat(Files.readString(saved(".token"))).isNotEqualTo(first);
     }
 
     CliProcess command(String... words) throws IOException {
