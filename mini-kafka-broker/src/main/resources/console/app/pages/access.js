@@ -35,7 +35,7 @@ export function accessPage({ root, signal, title }) {
     /** @type {Acl[]} */
     let stored = [];
     const allowedTo = (/** @type {string} */ name) => stored.filter((acl) => acl.permission === 'ALLOW' && acl.principal === `User:${name}`);
-    const refusals = refusalsTable(() => again());
+    const refusals = refusalsTable(() => all.users, () => again());
     const users = table({
         caption: 'Users',
         columns: [

@@ -12,6 +12,8 @@ import io.minikafka.broker.security.AclAuthorizer;
 import io.minikafka.broker.security.AclCheck;
 import io.minikafka.broker.security.AclEffects;
 import io.minikafka.broker.security.AffectedUsers;
+import io.minikafka.broker.security.GrantRisks;
+import io.minikafka.broker.security.GrantText;
 import io.minikafka.broker.security.Lockouts;
 import io.minikafka.broker.security.Login;
 import io.minikafka.broker.security.SecurityImage;
@@ -21,6 +23,7 @@ import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.UserNames;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.CheckAccessChange;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -32,7 +35,11 @@ import java.util.function.Supplier;
 
 /** The method {@code checkAccessChange}, with the connections of this broker. */
 public record AccessChangeHandler(
-        Lockouts lockouts, Optional<AclAuthorizer> acls, Supplier<SecurityImage> image, OpenConnections connections)
+        Lockouts lockouts,
+        GrantRisks grants,
+        Optional<AclAuthorizer> acls,
+        Supplier<SecurityImage> image,
+        OpenConnections connections)
         implements HandlerSet {
     @Override
     public void addTo(Dispatcher dispatcher) {
@@ -48,10 +55,11 @@ public record AccessChangeHandler(
             CheckAccessChange.Request request, Access caller, Predicate<SecurityImage> isLoggedIn) {
         SecurityImage before = image.get();
         SecurityImage after = changed(before, request);
+        List<CheckAccessChange.Risk> risks = new ArrayList<>(lockouts.of(caller, isLoggedIn, before, after));
+        risks.addAll(grants.of(request, after));
         return AffectedUsers.result(
-                        lockouts.of(caller, isLoggedIn, before, after),
-                        new AccessLosses(acls, before, after).of(connections.ofClients(), caller),
-                        List.of())
+                        risks, new AccessLosses(acls, before, after).of(connections.ofClients(), caller), List.of())
+                .withGrants(GrantText.of(request.createAcls))
                 .withLost(Optional.of(request.needs)
                         .filter(needs -> !needs.isEmpty())
                         .map(needs -> lockouts.lost(caller, needs, before, after)))

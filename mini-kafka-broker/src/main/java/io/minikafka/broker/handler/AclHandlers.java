@@ -101,7 +101,7 @@ public record AclHandlers(
 
     private void describeRefusals(DescribeRefusals.Request request, Exchange<DescribeRefusals.Result> exchange) {
         exchange.reply(new DescribeRefusals.Result(
-                audit.refusals().stream().map(this::decidedAgain).toList()));
+                audit.refusals().newestFirst().stream().map(this::decidedAgain).toList()));
     }
 
     private DescribeRefusals.Refusal decidedAgain(DescribeRefusals.Refusal refusal) {
@@ -110,6 +110,7 @@ public record AclHandlers(
         boolean isAllowed = authorizer
                 .withGroups(groups)
                 .allows(wanted.principal, refusal.host, wanted.operation, wanted.type, wanted.name);
-        return new DescribeRefusals.Refusal(refusal.timestampMs, refusal.host, wanted, isAllowed, groups);
+        return new DescribeRefusals.Refusal(
+                refusal.timestampMs, refusal.host, wanted, isAllowed, groups, refusal.methods);
     }
 }

@@ -315,7 +315,15 @@ public final class Dispatcher {
             ApiMethod method, ApiRequest<? extends R> request, Exchange<? extends R> exchange) {
         Optional<AclOperation> forCluster = MethodPolicy.of(method).clusterPermission();
         if (forCluster.isPresent()) {
-            exchange.client().access().requireCluster(forCluster.get());
+            Access access = exchange.client().access();
+            try {
+                access.requireCluster(forCluster.get());
+            } catch (BrokerException e) {
+                if (changes != null) {
+                    changes.audit().refusals().addMethod(access.principal(), forCluster.get(), method.wireName());
+                }
+                throw e;
+            }
         }
         Handler<ApiRequest<R>, R> handler =
                 (Handler<ApiRequest<R>, R>) handlers().get(method);

@@ -7,7 +7,6 @@ import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.AclPermission;
 import io.minikafka.common.acl.PatternType;
 import io.minikafka.common.acl.ResourceType;
-import io.minikafka.common.api.DescribeRefusals;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.Json;
 import java.io.IOException;
@@ -181,9 +180,8 @@ public final class Audit {
         }
     }
 
-    /** What clients wanted lately and were not allowed to do, the newest first. */
-    public List<DescribeRefusals.Refusal> refusals() {
-        return refusals.newestFirst();
+    public Refusals refusals() {
+        return refusals;
     }
 
     /**

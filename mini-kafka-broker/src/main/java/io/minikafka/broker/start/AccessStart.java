@@ -10,7 +10,9 @@ import io.minikafka.broker.handler.WithoutUsers;
 import io.minikafka.broker.metadata.MetadataCommand;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.security.AclAuthorizer;
+import io.minikafka.broker.security.GrantRisks;
 import io.minikafka.broker.security.Lockouts;
+import io.minikafka.broker.security.Refusals;
 import io.minikafka.broker.security.SecurityChange;
 import io.minikafka.broker.security.SecurityConfig;
 import io.minikafka.broker.security.SecurityImage;
@@ -41,6 +43,9 @@ record AccessStart(StartContext context, MetadataStore metadata) {
         Optional<AclAuthorizer> administrators = config.authorization() == SecurityConfig.Authorization.OFF
                 ? Optional.of(new AclAuthorizer(config.superUsers(), false, context.audit()))
                 : acls;
+        Optional<Refusals> refusals =
+                acls.isPresent() ? Optional.of(context.audit().refusals()) : Optional.empty();
+        boolean hasUnstoredUsers = hasExternalUsers || !configured.isEmpty();
         context.dispatcher
                 .with(
                         acls.isPresent()
@@ -56,7 +61,8 @@ record AccessStart(StartContext context, MetadataStore metadata) {
                                 : new WithoutUsers(this::image))
                 .with(new QuotaHandlers(this::image, this::store))
                 .with(new AccessChangeHandler(
-                        new Lockouts(administrators, hasExternalUsers || !configured.isEmpty()),
+                        new Lockouts(administrators, hasUnstoredUsers),
+                        new GrantRisks(config, refusals, hasUnstoredUsers),
                         acls,
                         this::image,
                         context.connections));

@@ -84,6 +84,7 @@ public final class SecurityStart {
             follow(metadata, context.outsideNames()::update);
         }
         if (acls != null) {
+            follow(metadata, context.audit().refusals()::update);
             follow(
                     metadata,
                     (before, after) -> false,

@@ -8,6 +8,7 @@ import { fill, h } from '../../dom.js';
 import { nameOf } from '../../session.js';
 import { isGroup, principalOf, userMistake } from '../../user-names.js';
 import { ANY, sentence, words } from './acl-text.js';
+import { grantsList } from './grants.js';
 import { refuseLockout } from './lockout.js';
 
 /**
@@ -40,6 +41,7 @@ export function addAclDialog(users, hasExternalUsers, done) {
     const name = h('input', { ...PLAIN, name: 'name', required: true });
     const host = h('input', { ...PLAIN, name: 'host', placeholder: 'everywhere' });
     const effect = h('div', { id: 'effect', class: 'stack', hidden: true });
+    const grants = grantsList();
     const { dialog } = formDialog({
         title: 'Add an ACL',
         fields: [
@@ -49,6 +51,7 @@ export function addAclDialog(users, hasExternalUsers, done) {
                 field('Rule', permission), field('Operation', operation)),
             h('datalist', { id: 'known-users' }, users.map((each) => h('option', { value: each.name }))),
             effect,
+            grants.root,
         ],
         submit: 'Add',
         calls: () => ({ method: 'createAcls', params: { acls: [chosen()] } }),
@@ -85,6 +88,7 @@ export function addAclDialog(users, hasExternalUsers, done) {
         effect.hidden = nameOf(acl.principal) === '' || acl.name === '';
         fill(effect, h('strong', {}, `${sentence(acl)}, from ${acl.host === ANY ? 'everywhere' : acl.host}.`),
             warningsOf(acl, users, hasExternalUsers).map((warning) => h('p', { class: 'hint' }, warning)));
+        grants.show(acl);
     }
 }
 

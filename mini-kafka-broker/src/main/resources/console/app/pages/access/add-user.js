@@ -1,6 +1,6 @@
 // @ts-check
 import { checkName, resourceOf } from '../../acl-names.js';
-import { call } from '../../api.js';
+import { BrokerError, call } from '../../api.js';
 import { field } from '../../components/fields.js';
 import { formDialog } from '../../components/form-dialog.js';
 import { notify } from '../../components/notices.js';
@@ -46,12 +46,18 @@ export function addUserDialog(configured, allowedTo, done) {
         submit: 'Add',
         calls: () => request(password.value),
         shown: async () => [request(password.value && 'PASSWORD')],
-        dangers: async ({ params }) => allowedTo(params.name).map((acl) => `An ACL has this name already: ${sentence(acl)}.`),
+        dangers: async ({ params }) => [
+            ...params.admin ? [`${params.name} may then do everything, and so change users and ACLs.`] : [],
+            ...allowedTo(params.name).map((acl) => `An ACL has this name already: ${sentence(acl)}.`),
+        ],
         run: async ({ method, params }) => {
             for (const topic of [...params.read, ...params.write]) {
                 await checkName({ ...resourceOf('TOPIC', topic), principal: `User:${params.name}`, host: '*', operation: 'READ', permission: 'ALLOW' });
             }
-            const result = await call(method, params);
+            const result = await call(method, params).catch((e) => {
+                if (!(e instanceof BrokerError) || e.error !== 'DUPLICATE_RESOURCE') throw e;
+                throw new Error(`The user ${params.name} already exists. Choose another name, or give that user a new password.`, { cause: e });
+            });
             notify(`User ${params.name} is added.`);
             done();
             if (result.password) await showSecret(dialog, `the password of ${params.name}`, result.password);

@@ -2,15 +2,18 @@
 import { call } from '../../api.js';
 
 /**
- * Throws if the broker says that a change would lock out the user of this page.
+ * Throws if the broker says that a change would lock out the user of this page, or grant something to a removed user.
  *
  * @param {object} change the params of `checkAccessChange`
  * @returns {Promise<string[]>} the lesser risks, and the connected users who lose access
  */
 export async function refuseLockout(change) {
-    /** @type {{risks: {lockout: boolean, message: string}[], effects?: string[]}} */
+    /** @type {{risks: {kind: string, lockout: boolean, message: string}[], effects?: string[]}} */
     const { risks, effects = [] } = await call('checkAccessChange', change);
     const lockout = risks.find((risk) => risk.lockout);
-    if (lockout) throw new Error(`Nothing was changed, because ${lockout.message}. An administrator can make this change.`);
+    if (lockout) {
+        const remedy = lockout.kind === 'removedUser' ? 'Add the user first' : 'An administrator can make this change';
+        throw new Error(`Nothing was changed, because ${lockout.message}. ${remedy}.`);
+    }
     return [...risks.map((risk) => risk.message), ...effects];
 }

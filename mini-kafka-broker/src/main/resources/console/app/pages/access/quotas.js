@@ -120,6 +120,7 @@ export function quotaDialog(done, quota) {
         calls: () => {
             const set = Object.fromEntries(limits());
             const who = quota ?? { user: entityName(nameOf(user.value.trim())), clientId: entityName(clientId.value.trim()) };
+            if (who.user === null && who.clientId === null) throw new Error('The quota is for nobody. Enter a user, a client id or both.');
             return alter(who, set, Object.keys(quota?.values ?? {}).filter((name) => !(name in set)));
         },
         dangers: (request) => dangersOf(request, quota),

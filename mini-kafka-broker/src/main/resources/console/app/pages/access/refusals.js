@@ -8,6 +8,7 @@ import { h, setText } from '../../dom.js';
 import { clock } from '../../format.js';
 import { sentence, what, who } from './acl-text.js';
 import { keyOf } from './acls.js';
+import { grantsList } from './grants.js';
 import { refuseLockout } from './lockout.js';
 import { rowButton } from './row-button.js';
 
@@ -15,12 +16,16 @@ import { rowButton } from './row-button.js';
  * What the brokers have refused lately, which can be allowed here.
  *
  * @typedef {import('../access.js').Acl} Acl
- * @typedef {{timestampMs: number, host: string, missing: Acl, allowed?: boolean, groups?: string[]}} Refusal `missing` would have
- *   allowed it
+ * @typedef {{timestampMs: number, host: string, missing: Acl, allowed?: boolean, groups?: string[], methods?: string[]}} Refusal
+ *   `missing` would have allowed it
+ * @typedef {import('../access.js').User} User
  */
 
-/** @param {() => void} done */
-export function refusalsTable(done) {
+/**
+ * @param {() => User[]} users the stored ones, as the page shows them
+ * @param {() => void} done
+ */
+export function refusalsTable(users, done) {
     /** @type {Map<string, Refusal>} the latest of each */
     let latest = new Map();
     /** @type {import('../../components/table.js').Column<Refusal>[]} */
@@ -28,10 +33,10 @@ export function refusalsTable(done) {
         { title: 'Last time', text: (r) => clock(r.timestampMs), sort: (r) => r.timestampMs },
         { title: 'Who', text: (r) => who(r.missing), sort: (r) => who(r.missing) },
         { title: 'From', text: (r) => r.host },
-        { title: 'Wanted to', wide: true, text: (r) => what(r.missing), sort: (r) => what(r.missing) },
+        { title: 'Wanted to', wide: true, text: (r) => what(r.missing) + tried(r), sort: (r) => what(r.missing) },
         {
             title: '', create: (r) => [
-                rowButton('Allow this', sentence(r.missing), () => allowDialog(latest.get(keyOf(r.missing)) ?? r, done)),
+                rowButton('Allow this', sentence(r.missing), () => allowDialog(latest.get(keyOf(r.missing)) ?? r, users(), done)),
                 h('span', { class: 'badge', 'data-kind': 'good' })],
             update: (cell, r) => {
                 const [button, badge] = /** @type {HTMLElement[]} */ ([...cell.children]);
@@ -73,20 +78,33 @@ export function refusalsTable(done) {
     };
 }
 
+/** @param {Refusal} refusal */
+function tried({ methods }) {
+    return methods ? ` (for ${methods.join(', ')})` : '';
+}
+
 /**
  * @param {Refusal} refusal
+ * @param {User[]} users
  * @param {() => void} done
  */
-function allowDialog({ missing: acl, host, groups = [] }, done) {
+function allowDialog({ missing: acl, host, groups = [] }, users, done) {
     const { principal, operation, type, name } = acl;
+    const among = (/** @type {User[]} */ all) => all.find((user) => `User:${user.name}` === principal);
+    const user = among(users);
+    const grants = grantsList();
+    grants.show(acl);
     /** @returns {Promise<{allowed: boolean, reason: string, acl?: Acl}>} */
     const explain = () => call('explainAccess', { principal, host, operation, type, name, groups });
     formDialog({
         title: 'Allow this',
-        fields: h('p', {}, h('strong', {}, who(acl)), ` may ${what(acl)}, from everywhere. Nothing else changes.`),
+        fields: [h('p', {}, h('strong', {}, who(acl)), ` may ${what(acl)}, from everywhere.`), grants.root],
         submit: 'Allow',
         calls: () => ({ method: 'createAcls', params: { acls: [acl] } }),
         dangers: async () => {
+            if (user && among((await call('describeUsers')).users)?.passwordChangedMs !== user.passwordChangedMs) {
+                throw new Error(`Nothing was changed, because ${user.name} was removed or has a new password. Close this, and look at the list again.`);
+            }
             await checkName(acl);
             return refuseLockout({ createAcls: [acl] });
         },

@@ -79,11 +79,14 @@ function passwordDialog(user, done) {
  * @param {User} owner
  * @param {() => void} done
  */
-function tokenDialog({ name: user, tokens }, done) {
+function tokenDialog({ name: user, admin, tokens }, done) {
     const lifetime = h('input', { type: 'text', name: 'lifetime', placeholder: 'unlimited', autocomplete: 'off', autofocus: true });
     const { dialog } = formDialog({
         title: `New token for ${user}`,
-        fields: field('Lifetime', lifetime, 'Such as 12h or 90d.'),
+        fields: [
+            h('p', {}, `Whoever has the token may do ${admin ? 'everything, and so change users and ACLs' : `all that ${user} may`}.`),
+            field('Lifetime', lifetime, 'Such as 12h or 90d.'),
+        ],
         submit: 'Create',
         calls: () => {
             const text = lifetime.value.trim();

@@ -67,11 +67,15 @@ final class AuditTest {
         refuse("orders");
         refuse("salaries");
         refuse("orders");
-        assertThat(audit.refusals()).extracting(refusal -> refusal.missing.name).containsExactly("salaries", "orders");
+        assertThat(audit.refusals().newestFirst())
+                .extracting(refusal -> refusal.missing.name)
+                .containsExactly("salaries", "orders");
 
         nowNanos += TimeUnit.MINUTES.toNanos(1);
         refuse("orders");
-        assertThat(audit.refusals()).extracting(refusal -> refusal.missing.name).containsExactly("orders", "salaries");
+        assertThat(audit.refusals().newestFirst())
+                .extracting(refusal -> refusal.missing.name)
+                .containsExactly("orders", "salaries");
     }
 
     @Test

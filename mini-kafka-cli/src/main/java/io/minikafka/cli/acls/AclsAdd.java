@@ -29,12 +29,12 @@ public final class AclsAdd extends ClientCommand {
     @Option(
             names = "--force",
             description =
-                    "Accepts a name for a future schema subject, an unusual user name, and an ACL that locks you out.")
+                    "Accepts a name for a future schema subject, an unusual user name, a removed user, and an ACL that locks you out.")
     private boolean force;
 
     @Option(
             names = {"-y", "--yes"},
-            description = "Does not ask if connected users lose access.")
+            description = "Does not ask if connected users lose access, or somebody could change all access.")
     private boolean yes;
 
     @Override

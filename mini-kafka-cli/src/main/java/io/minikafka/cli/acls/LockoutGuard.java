@@ -6,6 +6,7 @@ import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.api.CheckAccessChange;
+import io.minikafka.common.api.CheckAccessChange.Risk;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,10 +29,15 @@ public record LockoutGuard(Session session, Streams streams, Mode mode) {
         }
     }
 
-    /** Returns whether a connected user would lose access. */
+    /** Tells a person what the ACL allows. Returns whether a connected user would lose access, or somebody could get all of it. */
     boolean beforeAdding(Acl acl) {
-        return check(new CheckAccessChange.Request(List.of(acl), List.of(), List.of(), List.of()))
-                .filter(result -> !result.affected.orElse(List.of()).isEmpty())
+        Optional<CheckAccessChange.Result> answer =
+                check(new CheckAccessChange.Request(List.of(acl), List.of(), List.of(), List.of()));
+        answer.filter(result -> streams.terminals().err() && !result.grants.isEmpty())
+                .ifPresent(result ->
+                        streams.err().println("This ACL lets its user:\n- " + String.join("\n- ", result.grants)));
+        return answer.filter(result -> !result.affected.orElse(List.of()).isEmpty()
+                        || result.risks.stream().anyMatch(risk -> risk.kind.equals(Risk.ALL_ACCESS)))
                 .isPresent();
     }
 
@@ -49,11 +55,13 @@ public record LockoutGuard(Session session, Streams streams, Mode mode) {
 
     private Optional<CheckAccessChange.Result> check(CheckAccessChange.Request change) {
         Optional<CheckAccessChange.Result> answer = session.getIfServed(change);
-        for (CheckAccessChange.Risk risk : answer.map(result -> result.risks).orElse(List.of())) {
+        for (Risk risk : answer.map(result -> result.risks).orElse(List.of())) {
             if (risk.lockout && mode == Mode.REFUSE) {
-                String first = risk.operation.isPresent()
-                        ? "keep that permission with another ACL, or let an administrator do this"
-                        : "add another administrator first";
+                String first = switch (risk.kind) {
+                    case Risk.PERMISSION -> "keep that permission with another ACL, or let an administrator do this";
+                    case Risk.REMOVED_USER -> "add the user first";
+                    default -> "add another administrator first";
+                };
                 throw CliException.usage(risk.message + "; nothing was changed", first + "; --force does it anyway");
             }
             String refused = risk.lockout && mode == Mode.DRY_RUN ? "without --dry-run, this is refused: " : "";

@@ -9,9 +9,11 @@ import io.minikafka.common.acl.AclPermission;
 import io.minikafka.common.acl.UserNames;
 import io.minikafka.common.api.CheckAccessChange;
 import io.minikafka.common.api.CheckAccessChange.AclEffect;
+import io.minikafka.common.api.CheckAccessChange.Risk;
 import io.minikafka.common.error.ErrorCode;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -86,7 +88,18 @@ final class AclPlanner {
                 Optional.of(new CheckAccessChange.Users(List.copyOf(users), administrators))));
         Iterator<AclEffect> effects = answer.acls.orElseThrow().iterator();
         Map<Acl, Plan.Stage> created = new LinkedHashMap<>();
-        missing.keySet().forEach(acl -> created.put(acl, create(acl, effects.next())));
+        Map<Acl, List<String>> allAccess = new HashMap<>();
+        for (Risk risk : answer.risks) {
+            if (risk.kind.equals(Risk.ALL_ACCESS)) {
+                allAccess.put(risk.acl.orElseThrow(), List.of(risk.message));
+            } else if (risk.kind.equals(Risk.REMOVED_USER) && risk.lockout && !plan.options.force()) {
+                plan.refuse(missing.get(risk.acl.orElseThrow()), risk.message + "; add the user, or remove the ACL");
+            } else if (risk.kind.equals(Risk.REMOVED_USER)) {
+                plan.warn(risk.message);
+            }
+        }
+        missing.keySet()
+                .forEach(acl -> created.put(acl, create(acl, effects.next(), allAccess.getOrDefault(acl, List.of()))));
         surplus.forEach(acl -> delete(acl, effects.next()));
         new Lockout(plan).check(created, surplus);
         if (plan.problems.isEmpty()) {
@@ -121,17 +134,16 @@ final class AclPlanner {
         }
     }
 
-    private Plan.Stage create(Acl acl, AclEffect effect) {
+    private Plan.Stage create(Acl acl, AclEffect effect, List<String> allAccess) {
         Plan.Stage usual = acl.permission == AclPermission.DENY ? Plan.Stage.ADD_DENY_ACLS : Plan.Stage.ADD_ALLOW_ACLS;
         Plan.Stage stage = effect.keepsCaller ? Plan.Stage.ADD_OWN_ACLS : usual;
         Runnable request = batch(stage, some -> session.get(session.admin().createAcls(some)))
                 .add(acl);
         Change change = Change.create(KIND, AclEntries.describe(acl), List.of(), request);
-        plan.add(
-                stage,
-                effect.takesAccess
-                        ? change.withRisk(Change.Risk.ACCESS, effect.effects)
-                        : change.withEffects(effect.effects));
+        change = effect.takesAccess
+                ? change.withRisk(Change.Risk.ACCESS, effect.effects)
+                : change.withEffects(effect.effects);
+        plan.add(stage, change.withRisk(Change.Risk.ACCESS, allAccess));
         return stage;
     }
 

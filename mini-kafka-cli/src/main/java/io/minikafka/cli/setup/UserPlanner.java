@@ -6,6 +6,7 @@ import io.minikafka.cli.terminal.Amount;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.api.AlterScramCredentials;
 import io.minikafka.common.api.CheckAccessChange;
+import io.minikafka.common.api.CheckAccessChange.Risk;
 import io.minikafka.common.api.DeleteUser;
 import io.minikafka.common.api.DescribeUsers;
 import io.minikafka.common.config.Secret;
@@ -81,9 +82,14 @@ final class UserPlanner {
                 .map(user -> user.name)
                 .toList();
         if (!pruned.isEmpty()) {
-            session.call(new CheckAccessChange.Request(List.of(), List.of(), pruned, List.of()))
-                    .effects
-                    .forEach(plan::warn);
+            CheckAccessChange.Result answer =
+                    session.call(new CheckAccessChange.Request(List.of(), List.of(), pruned, List.of()));
+            answer.effects.forEach(plan::warn);
+            answer.risks.stream()
+                    .filter(risk -> risk.kind.equals(Risk.SUPER_USER_STAYS)
+                            || (risk.kind.equals(Risk.QUOTA_STAYS) && !plan.prunes(Setup.QUOTAS))
+                            || (risk.kind.equals(Risk.ACL_STAYS) && !plan.prunes(Setup.ACLS)))
+                    .forEach(risk -> plan.warn(risk.message));
         }
         missing.forEach(this::create);
         if (missing.values().stream().noneMatch(user -> user.admin().orElse(false))) {
@@ -131,7 +137,7 @@ final class UserPlanner {
         add(
                 Plan.Stage.USERS,
                 wanted.line(),
-                isAdmin ? change.withEffects(List.of(name + " gains all access")) : change);
+                isAdmin ? change.withRisk(Change.Risk.ACCESS, List.of(name + " gains all access")) : change);
     }
 
     private void update(DescribeUsers.User user, Setup.User wanted) {

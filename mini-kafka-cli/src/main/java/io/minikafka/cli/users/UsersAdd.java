@@ -5,6 +5,7 @@ import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Amount;
+import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclOperation;
@@ -55,6 +56,11 @@ public final class UsersAdd extends ClientCommand {
     @Option(names = "--force", description = "Accepts a name that can match no topic, for a future schema subject.")
     private boolean force;
 
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Does not ask before it adds an administrator.")
+    private boolean yes;
+
     @Parameters(paramLabel = "USER", description = "The user name.")
     private String name;
 
@@ -65,6 +71,10 @@ public final class UsersAdd extends ClientCommand {
             List<Acl> grants = grants();
             if (!force) {
                 grants.forEach(new AclNames(session)::check);
+            }
+            if (admin && !yes) {
+                streams.err().println("warning: an administrator may do everything, and so change users and ACLs");
+                Confirmation.require(streams, "Add " + name + " as an administrator?", "--yes does not ask");
             }
             Optional<Namesake> namesake = Namesake.find(session, name);
             List<Acl> existing = Grants.of(session, name);

@@ -58,7 +58,7 @@ final class ApplyLockoutTest {
                 "admin.password=" + PASSWORD,
                 setting);
         password = "password: '${file:" + Files.writeString(folder.resolve("secret"), PASSWORD) + "}'";
-        ok(apply("admin", "users: {deploy: {" + password + "}, billing: {" + password + "}}\n" + acls(acls)));
+        ok(apply("admin", "users: {deploy: {" + password + "}, billing: {" + password + "}}\n" + acls(acls), "--yes"));
     }
 
     private void start() throws IOException {
@@ -170,7 +170,7 @@ final class ApplyLockoutTest {
 
         assertThat(as("deploy", Terminals.NONE, remove).err()).startsWith("warning: admin is the last administrator");
 
-        ok(apply("admin", "users: {boss: {admin: true, " + password + "}}"));
+        ok(apply("admin", "users: {boss: {admin: true, " + password + "}}", "--yes"));
         ok(as("deploy", Terminals.NONE, remove));
     }
 

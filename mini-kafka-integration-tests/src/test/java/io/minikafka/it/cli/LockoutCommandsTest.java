@@ -95,7 +95,7 @@ final class LockoutCommandsTest {
     void anAclThatLocksOutItsAuthorNeedsForce() throws IOException {
         start("authorization=acl");
         addUser("deploy");
-        ok(as("admin", "acls add deploy alter --cluster"));
+        assertWarned(as("admin", "acls add deploy alter --cluster --yes"), "deploy can then");
         String lost = "you (user deploy) would lose alter on the cluster";
 
         assertRefused(as("deploy", "acls add * alter --cluster --deny"), lost);
@@ -105,7 +105,7 @@ final class LockoutCommandsTest {
         assertThat(ok(as("deploy", "acls list")).out()).hasLineCount(2);
 
         assertWarned(as("deploy", "acls add * all --cluster --deny --force"), lost);
-        ok(as("admin", "acls remove --yes * all --cluster"));
+        assertWarned(as("admin", "acls remove --yes * all --cluster"), "every user can then");
         assertWarned(as("deploy", "acls remove --yes deploy alter --cluster --force"), lost);
     }
 
@@ -115,7 +115,7 @@ final class LockoutCommandsTest {
         start("authorization=acl", "allow.everyone.if.no.acl.found=" + isOpen);
         addUser("deploy");
         if (!isOpen) {
-            ok(as("admin", "acls add deploy all --cluster"));
+            assertWarned(as("admin", "acls add deploy all --cluster --yes"), "deploy can then");
         }
         Random random = new Random(Seeds.one());
         try (MiniKafkaAdmin admin = client("admin");
@@ -176,7 +176,7 @@ final class LockoutCommandsTest {
 
         assertRefused(as("admin", "users remove admin --yes"), "your own user admin, and leave no administrator");
 
-        addUser("boss --admin");
+        addUser("boss --admin --yes");
         assertWarned(as("admin", "users remove admin --yes"), "you would remove your own user admin");
         assertRefused(as("boss", "users remove User:boss --yes"), "leave no administrator");
         assertWarned(as("boss", "users remove boss --yes --force"), "you would remove your own user boss");

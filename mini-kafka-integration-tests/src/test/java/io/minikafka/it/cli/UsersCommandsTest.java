@@ -233,7 +233,16 @@ final class UsersCommandsTest extends CliTestBase {
 
     @Test
     void aPasswordCanBeChosenAndChanged() throws IOException {
-        ok(as("admin", PASSWORD, "\uFEFFchosen by somebody\r\n", "users", "add", "ann", "--admin", "--password-stdin"));
+        ok(as(
+                "admin",
+                PASSWORD,
+                "\uFEFFchosen by somebody\r\n",
+                "users",
+                "add",
+                "ann",
+                "--admin",
+                "--yes",
+                "--password-stdin"));
         ok(as("ann", "chosen by somebody", "", "users", "list"));
 
         JsonNode changed = ok(as("ann", "chosen by somebody", "", "users", "passwd", "ann", "--json"))
@@ -251,7 +260,7 @@ final class UsersCommandsTest extends CliTestBase {
 
     @Test
     void whoIsRemovedCannotLogInAnyMore() throws IOException {
-        String password = admin("users", "add", "ann", "--admin").out().strip();
+        String password = admin("users", "add", "ann", "--admin", "--yes").out().strip();
 
         assertFails(admin("users", "remove", "ann"), 2, "users remove: nobody can be asked here");
         assertFails(admin("users", "remove", "an", "--yes"), 4, "users remove: there is no user an");

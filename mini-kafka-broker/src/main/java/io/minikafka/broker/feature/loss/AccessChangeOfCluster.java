@@ -60,6 +60,7 @@ record AccessChangeOfCluster(Brokers brokers, JsonObject params, boolean allowsW
                                     () -> missing.add(
                                             "broker " + id + " does not say which of its clients lose access")));
                     return AffectedUsers.result(own.risks, all, missing)
+                            .withGrants(own.grants)
                             .withLost(own.lost)
                             .withAcls(own.acls);
                 });
