@@ -13,12 +13,12 @@ import java.util.stream.IntStream;
 final class ClientLines {
     /** Row counts, timings, prompts, rules and end marks. */
     static final Pattern MESSAGE = Pattern.compile(
-            "\\(\\d+ (rows?|row\\(s\\))( affected)?\\)|\\\\\\.|\\x1a|EOF|[-=_*]{3}.*"
+            "\\(\\d+ (rows?|row\\(s\\))( affected)?\\)|\\\\\\.|\\x1a|EOF|[-=_*`]{3}.*"
                     + "|(\\d+|no) (rows?|record\\(s\\)) (selected|in set|returned|affected).*|(INSERT 0|COPY|UPDATE|DELETE) \\d+"
                     + "|(Time|Elapsed|Run Time|Completion time): .*|Timing is on\\.|SQL>.*|Changed database context .*");
 
     private static final Pattern TOTAL = Pattern.compile("(?i)((grand |sub)?totals?|sum):?");
-    private static final Pattern RULE = Pattern.compile("-+([,;|\t]-+)* *");
+    private static final Pattern RULE = Pattern.compile("-++(?:[,;|\t]-++)*+ *");
     /** A border, a rule with joints or gaps, or the start of a vertical layout. */
     private static final Pattern DRAWING = Pattern.compile("[-+=]*+(?<=[-=]\\+|\\+-)|[-=]++\\+[-+=]++|\\+[-=][-+=]++"
             + "| *+[\u2500-\u257f][\u2500-\u257f ]{2,}|(?=.*--)(-++ ++-[- ]*+|(?=.*\\|)(?=\\||.*[ :])[-:| ]++)"

@@ -1,6 +1,7 @@
 package io.minikafka.cli.records;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -36,6 +37,7 @@ final class ForeignTablesTest {
                 "id,item,amount~1,coffee,3.50~2,tea,2.75~(2 rows affected),,~",
                 "id\titem\tamount~1\tcoffee\t3.50~2\ttea\t2.75~\\.~",
                 "id,item,amount~1,coffee,3.50~2,tea,2.75~\u001a",
+                "```csv~id,item,amount~1,coffee,3.50~2,tea,2.75~```",
                 "id,item,amount~==========~1,coffee,3.50~2,tea,2.75~*** END OF REPORT ***",
                 "id,item,amount~1,coffee,3.50~2,tea,2.75~---,---,---~Total,,6.25",
                 "id,item,amount~1,coffee,3.50~2,tea,2.75~Number of rows,2",
@@ -136,6 +138,15 @@ final class ForeignTablesTest {
 
         assertThat(refused.said()).contains("line 3 looks like a note below the table, but rows follow it");
         assertThat(refused.records()).isEmpty();
+    }
+
+    @Test
+    void aPlaceholderMayBeAttachedToItsOptionButNotLeftOut() throws IOException {
+        assertThat(TriedImport.ofFile(folder, "a,b\n--,NA", List.of("--csv", "--null=--", "--null=NA"))
+                        .values())
+                .isEqualTo(text("{'a':null,'b':null}"));
+        assertThatThrownBy(() -> TriedImport.ofFile(folder, "a", List.of("--null", "--csv")))
+                .hasMessage("--null needs a TEXT");
     }
 
     @Test
