@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 final class TokenRefusals {
     static final String TAKEN = "its user name is that of a stored or listener user, or of an application";
     static final String TAKEN_REMEDY = "log in with that user's password, or have an administrator remove the user;"
-            + " users remove NAME --keep-acls leaves the ACLs to the provider's user. A person with a client's id needs another name";
+            + " mini-kafka users remove NAME --keep-acls leaves the ACLs to the provider's user. A person with a client's id needs another name";
 
     private static final Logger LOG = LoggerFactory.getLogger(TokenRefusals.class);
     private static final int MAX_VALUE_CHARS = 200;
