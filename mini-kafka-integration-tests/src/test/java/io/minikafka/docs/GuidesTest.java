@@ -21,6 +21,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -77,6 +78,7 @@ final class GuidesTest {
                     CompletableFuture.runAsync(() -> TransactionExample.main(new String[] {address}));
             await("an abort has raised the epoch")
                     .forever()
+                    .ignoreExceptions()
                     .until(() -> program.isDone()
                             || client.call("describeTransactions", "{transactionalIds:['biller-1']}")
                                     .result()
@@ -91,7 +93,11 @@ final class GuidesTest {
                 TopicPartition bills = new TopicPartition("bills", 0);
                 reader.assign(List.of(bills));
                 reader.seekToBeginning(List.of(bills));
-                assertThat(reader.poll(Duration.ofSeconds(30)))
+                List<ConsumerRecord<String, String>> read = new ArrayList<>();
+                while (read.size() < 3) { // a poll may find only the markers of the aborts
+                    reader.poll(Duration.ofSeconds(30)).forEach(read::add);
+                }
+                assertThat(read)
                         .extracting(ConsumerRecord::value)
                         .containsOnly("3.50 for one coffee")
                         .hasSize(3);

@@ -351,7 +351,10 @@ final class Buffer<K extends @Nullable Object, V extends @Nullable Object> {
     }
 
     private long nanosToNext() {
-        return closed ? 0 : freeHandlers() == 0 ? Schedule.NEVER : schedule.nanosToNext(System.nanoTime());
+        if (closed || freeHandlers() == 0) {
+            return closed ? 0 : Schedule.NEVER;
+        }
+        return schedule.readyCount() > 0 ? 0 : schedule.nanosToNext(System.nanoTime()); // saves a look at the clock
     }
 
     private void remove(Task<K, V> task) {

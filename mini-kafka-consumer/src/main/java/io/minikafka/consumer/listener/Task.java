@@ -87,6 +87,17 @@ final class Task<K extends @Nullable Object, V extends @Nullable Object> {
         return record.topicPartition();
     }
 
+    @Override
+    public boolean equals(Object other) {
+        return this == other;
+    }
+
+    /** An identity hash would cost a call into the virtual machine for each record. */
+    @Override
+    public int hashCode() {
+        return Long.hashCode(record.offset());
+    }
+
     /** Leaves out the key and the value, which do not belong in a log. */
     @Override
     public String toString() {

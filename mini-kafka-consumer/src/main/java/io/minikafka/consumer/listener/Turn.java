@@ -19,6 +19,17 @@ final class Turn<K extends @Nullable Object, V extends @Nullable Object> {
     }
 
     @Override
+    public boolean equals(Object other) {
+        return this == other;
+    }
+
+    /** As {@link Task#hashCode}. */
+    @Override
+    public int hashCode() {
+        return Long.hashCode(tasks.get(0).sequence);
+    }
+
+    @Override
     public String toString() {
         return tasks.size() == 1 ? tasks.get(0).toString() : tasks.size() + " records from " + tasks.get(0) + " on";
     }
