@@ -91,6 +91,7 @@ public final class Benchmarks {
         all.add(new CsvBenchmark());
         all.add(new KcatBenchmark());
         all.add(new ListenerBenchmark());
+        all.add(new ExactlyOnceBenchmark());
         all.add(new QueueRulesBenchmark());
         all.add(new QueueFailoverBenchmark());
         all.addAll(QueueBenchmark.all());

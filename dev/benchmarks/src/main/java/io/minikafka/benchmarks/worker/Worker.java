@@ -47,6 +47,7 @@ public final class Worker {
             Map.entry("member", MemberTask::run),
             Map.entry("largeGroup", (clients, parameters) -> LargeGroupTask.run(parameters)),
             Map.entry("listen", (clients, parameters) -> ListenerTask.run(parameters)),
+            Map.entry("exactlyOnce", (clients, parameters) -> ExactlyOnceTask.run(parameters)),
             Map.entry("streamsStart", (clients, parameters) -> StreamsStartTask.run(parameters)),
             Map.entry("keyed", (clients, parameters) -> EverydayTasks.keyed(parameters)),
             Map.entry("keyedAtRate", (clients, parameters) -> EverydayTasks.keyedAtRate(parameters)),
