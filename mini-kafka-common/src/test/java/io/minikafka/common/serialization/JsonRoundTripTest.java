@@ -54,8 +54,11 @@ final class JsonRoundTripTest {
         }
     }
 
-    @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "type")
-    @JsonSubTypes({@JsonSubTypes.Type(Paid.class), @JsonSubTypes.Type(Refunded.class)})
+    @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
+    @JsonSubTypes({
+        @JsonSubTypes.Type(value = Paid.class, name = "paid"),
+        @JsonSubTypes.Type(value = Refunded.class, name = "refunded")
+    })
     sealed interface Event {}
 
     record Paid(int cents) implements Event {}
@@ -95,6 +98,7 @@ final class JsonRoundTripTest {
     static Stream<Object> values() {
         return Stream.of(
                 new Order("a", 11),
+                new Paid(1),
                 new Customer("Ann", true, "a@example.com"),
                 new Options(
                         Optional.of(new Order("a", 1)),
@@ -155,7 +159,7 @@ final class JsonRoundTripTest {
             {'counts':[2.9]}                       | 2.9
             {'list':[2.9]}                         | 2.9
             {'maybe':2.9}                          | 2.9
-            {'event':{'cents':2.9,'type':'Paid'}}  | 2.9
+            {'event':{'cents':2.9,'type':'paid'}}  | 2.9
             {'count':null}                         | null
             {'counts':[null]}                      | null
             {'count':''}                           | `int`
@@ -178,7 +182,7 @@ final class JsonRoundTripTest {
     void anotherSpellingOfTheSameValueIsRead() {
         Fields fields = read(Fields.class, """
                 {'tiny':-1e2,'small':'7','count':2.0,'big':9007199254740993.0,'huge':1e20,'single':0.1,'share':3,'flag':1,
-                 'event':{'cents':2.0,'type':'Paid'}}""");
+                 'event':{'cents':2.0,'type':'paid'}}""");
 
         assertThat(List.of(fields.tiny(), fields.small(), fields.count(), fields.big(), fields.huge()))
                 .hasToString("[-100, 7, 2, 9007199254740993, 100000000000000000000]");
