@@ -48,15 +48,22 @@ export function nameWarning(acl) {
 }
 
 /**
- * Throws if a topic ACL applies to no possible topic, no import path and no existing schema subject.
+ * Says so if a topic ACL applies to no possible topic, no import path and no existing schema subject. Throws if such an ACL denies reading.
  *
  * @param {Acl} acl
+ * @returns {Promise<string>} empty if the name is fine
  */
+export async function nameMistake(acl) {
+    if (!nameWarning(acl) || (!deniesRead(acl) && await namesSubject(acl))) return '';
+    const mistake = `The name "${acl.name}" can match no topic; allowed: 1 to 249 of the characters a-z, A-Z, 0-9, '.', '_' and '-'.`;
+    if (deniesRead(acl)) throw new Error(`${mistake} Deny each topic or prefix separately.`);
+    return mistake;
+}
+
+/** @param {Acl} acl */
 export async function checkName(acl) {
-    if (!nameWarning(acl) || (!deniesRead(acl) && await namesSubject(acl))) return;
-    throw new Error(`The name "${acl.name}" can match no topic; allowed: 1 to 249 of the characters a-z, A-Z, 0-9, '.', '_' and '-'. `
-        + (deniesRead(acl) ? 'Deny each topic or prefix separately.'
-            : 'For a schema subject that does not exist yet, use mini-kafka acls add --force.'));
+    const mistake = await nameMistake(acl);
+    if (mistake) throw new Error(`${mistake} For a schema subject that does not exist yet, use Add an ACL.`);
 }
 
 /** @param {Acl} acl */

@@ -1,5 +1,5 @@
 // @ts-check
-import { checkName, resourceOf } from '../../acl-names.js';
+import { nameMistake, resourceOf } from '../../acl-names.js';
 import { call } from '../../api.js';
 import { field, select } from '../../components/fields.js';
 import { formDialog } from '../../components/form-dialog.js';
@@ -56,10 +56,12 @@ export function addAclDialog(users, hasExternalUsers, done) {
         submit: 'Add',
         calls: () => ({ method: 'createAcls', params: { acls: [chosen()] } }),
         dangers: async ({ params }) => {
-            const mistake = userMistake(params.acls[0].principal, users);
-            if (mistake) throw new Error(`${mistake} For a user or group with exactly this name, use mini-kafka acls add --force.`);
-            await checkName(params.acls[0]);
-            return refuseLockout({ createAcls: params.acls });
+            const [ofUser, ofName] = [userMistake(params.acls[0].principal, users), await nameMistake(params.acls[0])];
+            return [
+                ...ofUser ? [`${ofUser} Accept this only for a user or group with exactly this name.`] : [],
+                ...ofName ? [`${ofName} Accept this only for a schema subject that does not exist yet.`] : [],
+                ...await refuseLockout({ createAcls: params.acls }),
+            ];
         },
         run: async ({ method, params }) => {
             await call(method, params);

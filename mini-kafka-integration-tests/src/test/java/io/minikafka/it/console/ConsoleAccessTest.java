@@ -212,12 +212,15 @@ final class ConsoleAccessTest extends ConsoleTestBase {
             browser.type("dialog [name=user]", user);
             browser.click(SUBMIT);
             browser.awaitText(
-                    "dialog .error", UserNames.mistake(UserNames.read(user)).orElseThrow());
+                    "#dangers", UserNames.mistake(UserNames.read(user)).orElseThrow());
         }
-        for (String group : List.of("Group:", "Group:eng-*", "Group:a,Group:b", "Group: eng")) {
+        browser.type("dialog [name=user]", "Group:");
+        browser.click(SUBMIT);
+        browser.awaitText("dialog .error", "Group:"); // the broker takes no empty name
+        for (String group : List.of("Group:eng-*", "Group:a,Group:b", "Group: eng")) {
             browser.type("dialog [name=user]", group);
             browser.click(SUBMIT);
-            browser.awaitText("dialog .error", UserNames.groupMistake(group).orElseThrow());
+            browser.awaitText("#dangers", UserNames.groupMistake(group).orElseThrow());
         }
         browser.type("dialog [name=user]", "User:billing");
         browser.awaitText("#effect", "billing must not read every topic orders-secret…");

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.openqa.selenium.Keys;
 
 /** ACLs whose name can match no topic, on the page Access. */
 @Tag("browser")
@@ -54,6 +55,16 @@ final class ConsoleAclNamesTest extends ConsoleTestBase {
             assertThat(admin.listAcls(AclFilter.ALL).join())
                     .extracting(acl -> acl.name)
                     .containsExactlyInAnyOrder("*", "acme/b.proto", "acme/common.proto", "Order Event");
+
+            browser.clickText("dialog", "Cancel");
+            browser.awaitGone("dialog");
+            browser.click("#add-acl");
+            browser.type("dialog [name=user]", "ann");
+            browser.type("dialog [name=name]", "a,b" + Keys.ENTER);
+            browser.awaitText("#dangers", "only for a schema subject that does not exist yet");
+            browser.click("#dangers [name=force]");
+            browser.click("dialog footer [type=submit]:last-child");
+            browser.awaitText("#acls", "a,b");
             browser.open("about:blank");
             browser.assertNoComplaints();
         }
