@@ -8,6 +8,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,6 +23,8 @@ final class Dispatcher<K extends @Nullable Object, V extends @Nullable Object> {
     private static final Logger LOG = LoggerFactory.getLogger(Listener.class);
     private static final Duration REJECTION_BACKOFF = Duration.ofMillis(10);
     private static final int REJECTIONS_PER_WARNING = 1000;
+    /** A virtual thread that never waits would keep the application's other virtual threads from running. */
+    private static final long TIME_SLICE_NANOS = 20_000_000;
 
     private final Buffer<K, V> buffer;
     private final Attempts<K, V> attempts;
@@ -59,10 +62,15 @@ final class Dispatcher<K extends @Nullable Object, V extends @Nullable Object> {
     }
 
     private void dispatch(Executor executor) {
+        long pausedNanos = System.nanoTime();
         try {
             for (Optional<Turn<K, V>> turn = buffer.take(); turn.isPresent(); turn = buffer.take()) {
                 Thread.interrupted(); // the previous handler may have left it set
                 submit(turn.get(), executor);
+                if (System.nanoTime() - pausedNanos > TIME_SLICE_NANOS) {
+                    LockSupport.parkNanos(1);
+                    pausedNanos = System.nanoTime();
+                }
             }
         } catch (Throwable thrown) {
             shutdown.fail("the executor", thrown);

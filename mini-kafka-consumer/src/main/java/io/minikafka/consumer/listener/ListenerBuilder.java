@@ -278,8 +278,9 @@ public final class ListenerBuilder<K extends @Nullable Object, V extends @Nullab
      *         order -> List.of(new ProducerRecord<>("bills", order.key(), bill(order.value()))));
      * }</pre>
      *
-     * <p>An output that cannot be serialized or exceeds {@code max.request.size} counts as a failure of the handler. One that the
-     * broker refuses stops the listener. The transactional id is the group id, a hyphen and a random UUID.
+     * <p>An output that cannot be serialized or exceeds {@code max.request.size} counts as a failure of the handler, but an outage
+     * of the schema registry is waited out. An output that the broker refuses stops the listener. The transactional id is the
+     * group id, a hyphen and a random UUID.
      *
      * @param output a {@code TransactionalOutput} of {@code mini-kafka-producer}, which has the serializers
      * @throws IllegalStateException for a queue

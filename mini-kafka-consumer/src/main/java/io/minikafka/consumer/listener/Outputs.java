@@ -5,6 +5,7 @@ import io.minikafka.common.OffsetAndMetadata;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.client.RecordOutput;
 import io.minikafka.common.client.SerializedRecord;
+import io.minikafka.common.serialization.SerializationException;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Gives tasks the records that their handler returns, and writes them.
@@ -23,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * transactions, so that polls and handlers go on meanwhile.
  */
 final class Outputs<K extends @Nullable Object, V extends @Nullable Object, R> implements Attempts.Call<K, V> {
+    private static final Logger LOG = LoggerFactory.getLogger(Listener.class);
+
     private final OutputHandler<K, V, R> handler;
     private final RecordOutput.Writer<R> writer;
     private final ExecutorService thread;
@@ -39,8 +44,25 @@ final class Outputs<K extends @Nullable Object, V extends @Nullable Object, R> i
             List<R> returned = Objects.requireNonNull(
                     handler.handle(task.record), "the handler has returned null; allowed: a list, which may be empty");
             List<SerializedRecord> outputs = new ArrayList<>(returned.size());
-            returned.forEach(record -> outputs.add(writer.serialize(record)));
+            for (R record : returned) {
+                outputs.add(serialize(record));
+            }
             task.outputs = outputs;
+        }
+    }
+
+    /** Waits out an outage of the schema registry, which must not use up the retries of a valid record. */
+    private SerializedRecord serialize(R record) throws InterruptedException {
+        while (true) {
+            try {
+                return writer.serialize(record);
+            } catch (SerializationException e) {
+                if (!Source.isTransient(e.getCause())) {
+                    throw e;
+                }
+                LOG.warn("an output is serialized again after: {}", e.toString());
+                Thread.sleep(Commits.RETRY_BACKOFF.toMillis());
+            }
         }
     }
 

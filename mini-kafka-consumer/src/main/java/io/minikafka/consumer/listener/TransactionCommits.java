@@ -110,7 +110,7 @@ final class TransactionCommits implements Committer {
     private void begin(Collection<Cursor> cursors, int partitions, boolean allAreDue) {
         ConsumerGroupMetadata member = consumer.groupMetadata();
         if (member.generationId() < 0) {
-            return; // its partitions are lost, but a group without members would accept the offsets
+            return; // its partitions are lost, so the group would refuse the offsets
         }
         List<Task<?, ?>> finished = new ArrayList<>();
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();

@@ -13,6 +13,7 @@ import io.minikafka.common.client.SerializedRecord;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.serialization.Serializer;
 import io.minikafka.common.serialization.StringSerializer;
 import io.minikafka.consumer.ConsumerRecord;
 import io.minikafka.consumer.listener.Listener;
@@ -93,6 +94,25 @@ final class ExactlyOnceListenerTest extends ListenerTestBase {
                                         .value(),
                                 UTF_8))
                 .containsExactly("bad 1", "huge 2"));
+    }
+
+    @Test
+    void aRecordIsNotGivenUpBecauseTheSchemaRegistryDoesNotAnswer() throws Exception {
+        AtomicBoolean answers = new AtomicBoolean();
+        Serializer<String> values = (topic, value) -> {
+            if (!answers.getAndSet(true)) {
+                throw new BrokerException(ErrorCode.REQUEST_TIMED_OUT, "as a serializer for schemas throws it");
+            }
+            return value.getBytes(UTF_8);
+        };
+        produce(0, "ann", "bob");
+
+        process(
+                group().retries(0, Duration.ZERO).skipFailed((record, failure) -> {}),
+                new TransactionalOutput<>(TEXT, values),
+                this::bill);
+
+        awaitBills("0-0", "0-1");
     }
 
     @Test
