@@ -64,7 +64,7 @@ export function overviewPage({ root, signal, title }) {
             { title: 'Topic', wide: true, create: (t) => h('a', { href: link(['topics', t.name]) }, t.name) },
             { title: 'Records/s', numeric: true, text: rateText },
             { title: 'Records', numeric: true, text: recordsText },
-            { title: 'On disk', numeric: true, text: (t) => bytes(t.sizeBytes) },
+            { title: 'On disk', numeric: true, text: (t) => `${t.unknown > 0 && t.sizeBytes >= 0 ? '≥ ' : ''}${bytes(t.sizeBytes)}` },
         ],
         key: (t) => t.name,
         empty: 'There are no topics yet.',

@@ -51,7 +51,7 @@ function topicsPage({ root, query, signal, title }) {
             { title: 'Replicas', numeric: true, text: (t) => replicas.get(t.name) ?? '' },
             { title: 'Records', numeric: true, text: recordsText, sort: (t) => t.records },
             { title: 'Records/s', numeric: true, text: rateText, sort: (t) => t.recordsPerS },
-            { title: 'On disk', numeric: true, text: (t) => bytes(t.sizeBytes), sort: (t) => t.sizeBytes },
+            { title: 'On disk', numeric: true, text: (t) => `${t.unknown > 0 && t.sizeBytes >= 0 ? '≥ ' : ''}${bytes(t.sizeBytes)}`, sort: (t) => t.sizeBytes },
             {
                 title: '', create: (t) => h('span', { class: 'row-actions' },
                     offer(h('a', { class: 'button quiet', href: link(['topics', t.name, 'settings']),

@@ -190,7 +190,10 @@ function risksOf(moves, chosen, minIsr) {
         ...chosen.flatMap(({ id, state, disk }) => {
             const arriving = moves.filter(({ added }) => added.includes(id));
             const size = arriving.reduce((sum, { partition }) => sum + (partition.sizeBytes ?? 0), 0);
-            if (arriving.length > 0 && state !== 'active') return [`Broker ${id} is not running, so the move waits for it.`];
+            if (arriving.length > 0 && state !== 'active') {
+                const waits = arriving.some(({ partition, to }) => partition.replicas.some((old) => !to.includes(old)));
+                return [`Broker ${id} is not running, so ${waits ? 'the move waits for it' : 'its new replicas are out of sync until it returns'}.`];
+            }
             return disk && size > disk.usableBytes ? [`Broker ${id} gets ${bytes(size)}, but has only ${bytes(disk.usableBytes)} free.`] : [];
         }),
     ];

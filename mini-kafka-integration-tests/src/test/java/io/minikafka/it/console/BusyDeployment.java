@@ -52,8 +52,13 @@ final class BusyDeployment {
     private volatile boolean isClosed;
 
     BusyDeployment(Path folder, int brokers) throws IOException {
+        this(folder, brokers, Map.of());
+    }
+
+    BusyDeployment(Path folder, int brokers, Map<String, String> clusterSettings) throws IOException {
         this.folder = folder;
         Map<String, String> settings = new HashMap<>(SETTINGS);
+        settings.putAll(clusterSettings);
         settings.putAll(Map.of(
                 "tls",
                 "auto",
