@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.introspect.AnnotatedMethod;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
 import com.fasterxml.jackson.databind.util.ClassUtil;
+import java.lang.reflect.Method;
 import java.util.Arrays;
 
 /** A record's state is its components. A field that a method like {@code isLarge()} has written is skipped when the record is read. */
@@ -43,7 +44,7 @@ final class DerivedAccessors extends BeanDeserializerModifier {
                         .anyMatch(field -> field.getName().equals(name));
     }
 
-    /** Jackson would write the result of {@code getName()} in place of the component {@code name}. */
+    /** Jackson would write the result of {@code getName()} or {@code isName()} in place of the component {@code name}. */
     private static final class ComponentsFirst extends NopAnnotationIntrospector {
         @Override
         public PropertyName findNameForSerialization(Annotated member) {
@@ -53,7 +54,9 @@ final class DerivedAccessors extends BeanDeserializerModifier {
             Class<?> type = ((AnnotatedMethod) member).getDeclaringClass();
             boolean isHidden = isComponent(type, member.getName())
                     && Arrays.stream(type.getMethods())
-                            .anyMatch(method -> method.getName().equalsIgnoreCase("get" + member.getName()));
+                            .map(Method::getName)
+                            .anyMatch(name -> name.equalsIgnoreCase("get" + member.getName())
+                                    || name.equalsIgnoreCase("is" + member.getName()));
             return isHidden ? PropertyName.USE_DEFAULT : null;
         }
     }

@@ -54,6 +54,16 @@ final class JsonRoundTripTest {
         }
     }
 
+    record Subscription(boolean active, String paid) {
+        public boolean isActive() {
+            return active && isPaid();
+        }
+
+        public boolean isPaid() {
+            return paid.equals("fully");
+        }
+    }
+
     @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
     @JsonSubTypes({
         @JsonSubTypes.Type(value = Paid.class, name = "paid"),
@@ -99,6 +109,7 @@ final class JsonRoundTripTest {
         return Stream.of(
                 new Order("a", 11),
                 new Paid(1),
+                new Subscription(true, "partly"),
                 new Customer("Ann", true, "a@example.com"),
                 new Options(
                         Optional.of(new Order("a", 1)),
