@@ -287,7 +287,7 @@ public final class HttpCall {
 
     @Override
     public String toString() {
-        return head.method() + " " + HttpRefusal.shortened(head.uri()) + " of "
+        return head.method() + " " + HttpRefusal.shortened(rawPath()) + " of "
                 + channel().remoteAddress();
     }
 

@@ -278,7 +278,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Serve
         } catch (HttpRefusal e) {
             answer(call, e.answer(call));
         } catch (Throwable t) { // errors too: after an OutOfMemoryError the next request may succeed
-            LOG.error("{} {} of {} failed", call.head().method(), call.head().uri(), channel.remoteAddress(), t);
+            LOG.error("{} failed", call, t);
             answer(call, HttpRefusal.internal(t).answer(call));
         }
     }

@@ -3,6 +3,7 @@ package io.minikafka.broker.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.connection.TestShares;
+import io.minikafka.broker.log.CapturedLog;
 import io.minikafka.broker.request.Offload;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.List;
@@ -30,6 +31,20 @@ final class FailingAnswerTest {
                                 List.of())));
 
         assertThat(answer).startsWith("HTTP/1.1 500 ").contains("internal error: java.lang.OutOfMemoryError: too long");
+    }
+
+    @Test
+    void aFailedCallIsLoggedWithoutItsQuery() {
+        RouteHandler failing = call -> {
+            throw new IllegalStateException("broken");
+        };
+
+        try (CapturedLog log = new CapturedLog()) {
+            TestRoute.get(channel, "/it", failing, "/it?code=secret");
+            channel.finishAndReleaseAll();
+
+            assertThat(String.join("\n", log.warnings())).contains("GET /it").doesNotContain("secret");
+        }
     }
 
     @Test
