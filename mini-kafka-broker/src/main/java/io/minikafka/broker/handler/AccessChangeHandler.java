@@ -56,7 +56,7 @@ public record AccessChangeHandler(
         SecurityImage before = image.get();
         SecurityImage after = changed(before, request);
         List<CheckAccessChange.Risk> risks = new ArrayList<>(lockouts.of(caller, isLoggedIn, before, after));
-        risks.addAll(grants.of(request, after));
+        risks.addAll(grants.of(request, before, after));
         return AffectedUsers.result(
                         risks, new AccessLosses(acls, before, after).of(connections.ofClients(), caller), List.of())
                 .withGrants(GrantText.of(request.createAcls))

@@ -21,16 +21,19 @@ import java.util.stream.Stream;
  * @param hasUnstoredUsers whether the configuration, certificates or an identity provider name users
  */
 public record GrantRisks(SecurityConfig config, Optional<Refusals> refusals, boolean hasUnstoredUsers) {
-    public List<Risk> of(CheckAccessChange.Request change, SecurityImage after) {
+    public List<Risk> of(CheckAccessChange.Request change, SecurityImage before, SecurityImage after) {
         List<Risk> risks = new ArrayList<>();
-        Set<String> coming =
-                Set.copyOf(change.explainFor.map(users -> users.names).orElse(List.of()));
+        Set<String> remaining = change.explainFor
+                .map(users -> Set.copyOf(users.names))
+                .orElse(after.users().keySet());
         for (Acl acl : change.createAcls) {
             String name = UserNames.read(acl.principal);
-            boolean isRemoved =
-                    refusals.filter(known -> known.isRemoved(acl.principal)).isPresent();
-            if (acl.permission == AclPermission.ALLOW && isRemoved && !coming.contains(name)) {
-                String message = "user " + name + " was removed, and whoever has that name next would get the ACL";
+            boolean isStored =
+                    config.hasLogins() && !acl.isForGroup() && before.users().containsKey(name);
+            boolean isKnown = isStored || refusals.stream().anyMatch(known -> known.wasRemoved(acl.principal));
+            if (acl.permission == AclPermission.ALLOW && isKnown && !remaining.contains(name)) {
+                String message = "user " + name + (isStored ? " would be" : " was")
+                        + " removed, and whoever has that name next would get the ACL";
                 risks.add(new Risk(Risk.REMOVED_USER, !hasUnstoredUsers, message, Optional.empty(), Optional.of(acl)));
             }
             if (decidesAllAccess(acl, AclPermission.ALLOW)) {
@@ -41,9 +44,11 @@ public record GrantRisks(SecurityConfig config, Optional<Refusals> refusals, boo
                 config.allowsWithoutAcls() && after.acls().stream().noneMatch(acl -> acl.type == ResourceType.CLUSTER);
         boolean hasAllow = after.acls().stream().anyMatch(acl -> decidesAllAccess(acl, AclPermission.ALLOW));
         for (Acl acl : change.deleteAcls) {
+            boolean isDeny =
+                    decidesAllAccess(acl, AclPermission.DENY) && before.acls().contains(AclCheck.checked(acl));
             if (isOpen && acl.type == ResourceType.CLUSTER) {
                 risks.add(allAccess(acl, Acl.EVERYBODY, ", because the cluster has no ACL"));
-            } else if (hasAllow && decidesAllAccess(acl, AclPermission.DENY)) {
+            } else if (hasAllow && isDeny) {
                 risks.add(allAccess(acl, acl.principal, ", if an ACL that allows that applies to them"));
             }
         }

@@ -66,8 +66,7 @@ public record IdentityClaims(List<String> userClaims, Optional<String> groupsCla
     /** Whether the owner of a token has the name of its client, and is no person by the claims of Okta and Cognito. */
     boolean namesItsClient(Map<String, Object> claims) {
         return clientsOf(claims).contains(claims.get(userClaimIn(claims)))
-                && !isOfOktaUser(claims)
-                && !(claims.containsKey("token_use") && !GroupsClaim.isOfApplication(claims));
+                && (claims.containsKey("token_use") ? GroupsClaim.isOfApplication(claims) : !isOfOktaUser(claims));
     }
 
     /** Whether further claims of the same user could not change the result of {@link #read}. */

@@ -63,15 +63,14 @@ public final class Refusals {
                     .collect(Collectors.toSet());
             users = now.users();
             last.keySet().removeIf(acl -> gone.contains(acl.principal));
-            removed.removeIf(principal -> users.containsKey(principal.substring(Acl.USER.length())));
-            removed.addAll(gone);
+            gone.forEach(removed::addLast);
             while (removed.size() > MAX_REMOVED) {
                 removed.removeFirst();
             }
         }
     }
 
-    boolean isRemoved(String principal) {
+    boolean wasRemoved(String principal) {
         synchronized (lock) {
             return removed.contains(principal);
         }

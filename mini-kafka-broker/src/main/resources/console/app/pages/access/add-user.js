@@ -24,9 +24,9 @@ export function addUserDialog(configured, allowedTo, done) {
     const admin = h('input', { type: 'checkbox', name: 'admin' });
     const [read, write, groups] = ['read', 'write', 'groups'].map((list) => h('input', { ...PLAIN, name: list }));
     const grants = h('div', { class: 'stack' },
-        field('May read the topics', read, 'Names between commas. orders* means all that begin with orders.'),
-        field('May create and write to the topics', write),
-        field('May consume in the groups and queues', groups));
+        field('May read the topics', read, 'Names between commas. orders* means all that begin with orders, and * also the internal topics.'),
+        field('May create and write to the topics', write, 'This includes adding their schemas.'),
+        field('May consume in the groups and queues', groups, 'This includes moving their offsets, which can skip or purge records.'));
     const namesake = h('p', { class: 'hint', hidden: true },
         'This user also has a password in the configuration of a listener, which overrides the new one there.');
     const namesIn = (/** @type {HTMLInputElement} */ input) => admin.checked ? [] : input.value.split(',').map((each) => each.trim()).filter(Boolean);

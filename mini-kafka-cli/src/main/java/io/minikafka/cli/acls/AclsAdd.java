@@ -52,9 +52,7 @@ public final class AclsAdd extends ClientCommand {
                 users.checkPrincipal(acl.principal);
                 new AclNames(session).check(acl);
             }
-            if (new LockoutGuard(session, streams, LockoutGuard.Mode.of(force, false)).beforeAdding(acl)
-                    && !yes
-                    && !force) {
+            if (new LockoutGuard(session, streams, LockoutGuard.Mode.of(force, false)).beforeAdding(acl) && !yes) {
                 Confirmation.require(streams, "Add this ACL anyway?", "--yes does not ask");
             }
             AclText.print(streams, session.call(new CreateAcls.Request(List.of(acl))).acls, common.json());

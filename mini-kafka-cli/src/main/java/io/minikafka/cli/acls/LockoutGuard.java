@@ -29,14 +29,15 @@ public record LockoutGuard(Session session, Streams streams, Mode mode) {
         }
     }
 
-    /** Tells a person what the ACL allows. Returns whether a connected user would lose access, or somebody could get all of it. */
+    /** Tells a person what the ACL allows. Returns whether to ask, because somebody would lose access or could get all of it. */
     boolean beforeAdding(Acl acl) {
         Optional<CheckAccessChange.Result> answer =
                 check(new CheckAccessChange.Request(List.of(acl), List.of(), List.of(), List.of()));
         answer.filter(result -> streams.terminals().err() && !result.grants.isEmpty())
                 .ifPresent(result ->
                         streams.err().println("This ACL lets its user:\n- " + String.join("\n- ", result.grants)));
-        return answer.filter(result -> !result.affected.orElse(List.of()).isEmpty()
+        return answer.filter(result -> (mode != Mode.FORCE
+                                && !result.affected.orElse(List.of()).isEmpty())
                         || result.risks.stream().anyMatch(risk -> risk.kind.equals(Risk.ALL_ACCESS)))
                 .isPresent();
     }

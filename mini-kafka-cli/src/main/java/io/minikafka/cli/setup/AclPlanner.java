@@ -53,14 +53,14 @@ final class AclPlanner {
         }
         List<Acl> surplus = new ArrayList<>();
         for (Acl acl : existing.get()) {
-            if (missing.remove(acl) != null) {
-                continue;
-            }
-            if (plan.prunes(Setup.ACLS) && plan.setup.scope().has(acl)) {
+            boolean isOmitted = missing.remove(acl) == null;
+            if (isOmitted && plan.prunes(Setup.ACLS) && plan.setup.scope().has(acl)) {
                 plan.requireComplete(Setup.ACLS);
                 surplus.add(acl);
-            } else if (acl.permission == AclPermission.ALLOW && leaving.contains(acl.principal)) {
+            } else if (isOmitted && acl.permission == AclPermission.ALLOW && leaving.contains(acl.principal)) {
                 surplus.add(acl);
+            } else if (leaving.contains(acl.principal)) {
+                plan.warn("the ACL " + AclEntries.describe(acl) + UserPlanner.STAYS);
             }
         }
         if (!missing.isEmpty() || !surplus.isEmpty()) {
@@ -100,7 +100,7 @@ final class AclPlanner {
         }
         missing.keySet()
                 .forEach(acl -> created.put(acl, create(acl, effects.next(), allAccess.getOrDefault(acl, List.of()))));
-        surplus.forEach(acl -> delete(acl, effects.next()));
+        surplus.forEach(acl -> delete(acl, effects.next(), allAccess.getOrDefault(acl, List.of())));
         new Lockout(plan).check(created, surplus);
         if (plan.problems.isEmpty()) {
             answer.effects.forEach(plan::warn);
@@ -147,13 +147,13 @@ final class AclPlanner {
         return stage;
     }
 
-    private void delete(Acl acl, AclEffect effect) {
+    private void delete(Acl acl, AclEffect effect, List<String> allAccess) {
         Plan.Stage usual =
                 acl.permission == AclPermission.DENY ? Plan.Stage.DELETE_DENY_ACLS : Plan.Stage.DELETE_ALLOW_ACLS;
         Plan.Stage stage = effect.keepsCaller ? Plan.Stage.DELETE_OWN_ACLS : usual;
         Runnable request = batch(stage, this::deleteAll).add(acl);
         Change change = Change.delete(KIND, AclEntries.describe(acl), Change.Risk.ACCESS, request);
-        plan.add(stage, change.withEffects(effect.effects));
+        plan.add(stage, change.withEffects(effect.effects).withEffects(allAccess));
     }
 
     private void deleteAll(List<Acl> acls) {

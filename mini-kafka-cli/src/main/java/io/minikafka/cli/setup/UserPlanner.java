@@ -19,6 +19,8 @@ import java.util.TreeSet;
 
 /** Plans the section {@code users}. */
 final class UserPlanner {
+    static final String STAYS = " stays, and applies to the next user of that name";
+
     private static final String KIND = "user";
 
     private final Plan plan;
@@ -87,9 +89,11 @@ final class UserPlanner {
             answer.effects.forEach(plan::warn);
             answer.risks.stream()
                     .filter(risk -> risk.kind.equals(Risk.SUPER_USER_STAYS)
-                            || (risk.kind.equals(Risk.QUOTA_STAYS) && !plan.prunes(Setup.QUOTAS))
-                            || (risk.kind.equals(Risk.ACL_STAYS) && !plan.prunes(Setup.ACLS)))
+                            || (risk.kind.equals(Risk.QUOTA_STAYS) && !plan.prunes(Setup.QUOTAS)))
                     .forEach(risk -> plan.warn(risk.message));
+            for (QuotaOwner owner : plan.setup.quotas().keySet()) {
+                owner.user().filter(pruned::contains).ifPresent(name -> plan.warn("each quota of " + name + STAYS));
+            }
         }
         missing.forEach(this::create);
         if (missing.values().stream().noneMatch(user -> user.admin().orElse(false))) {

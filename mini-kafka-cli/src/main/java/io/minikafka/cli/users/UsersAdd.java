@@ -35,19 +35,20 @@ public final class UsersAdd extends ClientCommand {
             names = "--read",
             paramLabel = "TOPIC",
             description =
-                    "Lets the user read this topic; 'orders*' matches all topics with that prefix. May be repeated.")
+                    "Lets the user read this topic; 'orders*' matches all topics with that prefix, and '*' also internal ones. May be repeated.")
     private List<String> read = List.of();
 
     @Option(
             names = "--write",
             paramLabel = "TOPIC",
-            description = "Lets the user create this topic and write to it. May be repeated.")
+            description = "Lets the user create this topic, write to it and add its schemas. May be repeated.")
     private List<String> write = List.of();
 
     @Option(
             names = "--group",
             paramLabel = "GROUP",
-            description = "Lets the user read as a member of this group. May be repeated.")
+            description =
+                    "Lets the user join this group and move its offsets, which can purge a queue. May be repeated.")
     private List<String> groups = List.of();
 
     @Option(names = "--admin", description = "Grants the user all permissions.")

@@ -108,6 +108,26 @@ final class GrantCommandsTest {
     }
 
     @Test
+    void forceDoesNotReplaceTheConfirmation() throws IOException {
+        assertSays(run("acls add ann alter --cluster --force"), ExitCode.USAGE, ALL_ACCESS, "--yes");
+
+        assertThat(acls()).isEmpty();
+    }
+
+    @Test
+    void aRemovalWarnsOfAllAccessOnlyIfADenyAclGoes() throws IOException {
+        run("acls add * alter --cluster --yes");
+        run("acls add ann alter --cluster --yes");
+
+        ok(run("acls remove ann alter --cluster --yes"));
+
+        ok(run("acls add ann alter --cluster --deny"));
+        assertThat(apply("acls: [{user: '*', cluster: true, allow: alter}]", " --prune --dry-run")
+                        .out())
+                .contains("ann " + ALL_ACCESS);
+    }
+
+    @Test
     void anAdministratorAndASetupFileNeedItToo() throws IOException {
         Path secret = Files.writeString(folder.resolve("secret"), PASSWORD);
         String acl = "acls: [{user: ann, cluster: true, allow: alter}]";
@@ -177,10 +197,35 @@ final class GrantCommandsTest {
 
         assertSays(run("users remove ops --dry-run"), ExitCode.OK, stays);
         String file = "users: {admin: {admin: true}, ann: {}}";
-        assertSays(apply(file, " --prune --dry-run"), ExitCode.DRIFT, stays);
+        assertSays(apply(file, " --prune --dry-run"), ExitCode.DRIFT, stays[0], "orders deny=read stays", stays[2]);
         assertThat(apply(file + "\nquotas: []\nacls: []", " --prune --dry-run").err())
                 .contains(stays[2])
-                .doesNotContain(stays[0], stays[1]);
+                .doesNotContain(stays[0], "ACL");
         ok(run("users remove ann --dry-run"));
+    }
+
+    @Test
+    void whatASetupFileKeepsOfAPrunedUserIsNamed() throws IOException {
+        run("users add shop.app --read shop.orders");
+        ok(run("acls add shop.app read payroll --deny"));
+        ok(run("quotas set --user shop.app producer_byte_rate=1000"));
+
+        Ran ran = apply("""
+                scope: {prefixes: [shop.]}
+                users: {}
+                acls: [{user: shop.app, topic: shop.orders, allow: read}]
+                quotas: [{user: shop.app, producer_byte_rate: 1000}]
+                """, " --prune --dry-run");
+
+        assertSays(ran, ExitCode.DRIFT, "shop.orders allow=read", "payroll deny=read", "quota of shop.app stays");
+    }
+
+    @Test
+    void aSetupFileGrantsNothingToAUserWhomItPrunes() throws IOException {
+        String file = "users: {admin: {admin: true}}\nacls: [{user: ann, topic: orders, allow: read}]";
+
+        assertSays(apply(file, " --prune --yes"), ExitCode.USAGE, "user ann would be removed");
+
+        assertThat(acls()).isEmpty();
     }
 }
