@@ -28,11 +28,12 @@ public final class EcmaPattern {
     private static final Pattern RANGE = Pattern.compile(MEMBER + "(?:-" + MEMBER + ")?", Pattern.DOTALL);
     private static final Pattern TOKEN = Pattern.compile(
             "\\[(?<not>\\^?)(?<members>(?:\\\\.|[^\\]])*+)]?|\\(\\?<(?<name>[^=!<>][^<>]*)>"
-                    + "|\\(\\?(?<on>[a-zA-Z]*)(?:-(?<off>[a-zA-Z]*))?[:)]|\\(\\?(?:<?[=!])?|\\{\\d+(?:,\\d*)?}"
+                    + "|\\(\\?(?<on>[a-zA-Z]*)(?:-(?<off>[a-zA-Z]*))?[:)]|\\(\\?(?:<?[=!])?"
+                    + "|(?<repeat>[*+?]|\\{\\d+(?:,\\d*)?})|(?<anchor>[$^]|\\\\[bB])"
                     + "|\\\\(?:(?<number>[1-9]\\d{0,5})|k<(?<target>[^<>]+)>|Q.*?(?:\\\\E|\\z))|" + ESCAPE + "|.",
             Pattern.DOTALL);
     private static final Pattern JAVA_FLAGS =
-            Pattern.compile("(?<!\\\\)\\(\\?(?:[a-zA-Z-]++\\)|[ims-]*+[duxcU][a-zA-Z-]*+:)");
+            Pattern.compile("(?<!\\\\)(?:\\(\\?(?:[a-zA-Z-]++\\)|[ims-]*+[duxcU][a-zA-Z-]*+:)|\\\\[pP]\\w)");
     private static final String NO_LINE_END =
             "[^\n-\n\r-\r\u2028-\u2029]"; // ranges take less heap than single characters
     private static final String WORD_OF_ANY_CASE = "\\w\u017f\u212a";
@@ -50,7 +51,7 @@ public final class EcmaPattern {
                     + " Non_Spacing_Mark=Mn Spacing_Combining_Mark=Mc Decimal_Digit_Number=Nd ";
 
     private final Map<String, List<Integer>> numbers = new HashMap<>(); // of the groups with each name
-    private final Deque<Group> open = new ArrayDeque<>();
+    private final Deque<Group> open = new ArrayDeque<>(List.of(new Group("", false, 0, ""))); // the whole is last
     private final BitSet closed = new BitSet();
     private final BitSet optional = new BitSet(); // the groups that a match of the groups around them can leave out
     private final BitSet differing = new BitSet(); // those that may hold another text in Java
@@ -61,13 +62,18 @@ public final class EcmaPattern {
     private int groups;
     private boolean hasReferences;
     private String flags = "";
+    private String difference; // null if none is known
 
     private static final class Group {
         final String opening;
         final boolean captures;
         final int last; // the number of the last capturing group up to this one
         final String outerFlags;
+        boolean isBehind; // whether it is a lookbehind or inside one
         boolean hasChoices;
+        boolean hasEmptyChoice; // before the current one
+        boolean mayBeEmpty = true; // the current choice, so far
+        boolean hasCondition; // a part that is empty only in some places
 
         Group(String opening, boolean captures, int last, String outerFlags) {
             this.opening = opening;
@@ -93,17 +99,19 @@ public final class EcmaPattern {
     }
 
     /**
-     * Whether a backreference may see another text than in JavaScript. Java keeps the capture of an earlier round and that of a
-     * negative lookahead, and reads a lookbehind forwards.
+     * Describes a part that may match other texts than in JavaScript. Java keeps the captures of earlier rounds, empty rounds and
+     * lookarounds, reads a lookbehind forwards, ends a repetition at an empty round, and compares letters in its own way.
      */
-    public static boolean hasDifferingReference(String regex) {
+    public static Optional<String> difference(String regex) {
         EcmaPattern first = new EcmaPattern(regex, null);
         try {
             first.translate();
         } catch (PatternSyntaxException e) {
-            return false;
+            return Optional.empty();
         }
-        return first.referred.intersects(first.differing);
+        return first.referred.intersects(first.differing)
+                ? Optional.of("a backreference to a group that a repetition can leave empty, or into a lookaround")
+                : Optional.ofNullable(first.difference);
     }
 
     private static boolean isValid(String regex) {
@@ -127,12 +135,17 @@ public final class EcmaPattern {
 
     private String translate(Matcher token) {
         String text = token.group();
+        boolean isReference = token.group("number") != null || token.group("target") != null;
+        if (token.group("repeat") == null && "()|".indexOf(text.charAt(0)) < 0) {
+            boolean isCondition = isReference || token.group("anchor") != null;
+            seePart(isCondition, isCondition, token.end());
+        }
         if (token.group("members") != null) {
             return token.end("members") == token.end()
                     ? "["
                     : characterClass(token.group("not"), token.group("members"));
         }
-        if (token.group("number") != null || token.group("target") != null) {
+        if (isReference) {
             return reference(token);
         }
         if (text.startsWith("(")) {
@@ -140,9 +153,11 @@ public final class EcmaPattern {
         }
         switch (text) {
             case ")":
-                return open.isEmpty() ? text : closeGroup(open.pop(), token.end());
+                return open.size() == 1 ? text : closeGroup(open.pop(), token.end());
             case "|":
-                Optional.ofNullable(open.peek()).ifPresent(group -> group.hasChoices = true);
+                open.peek().hasChoices = true;
+                open.peek().hasEmptyChoice |= open.peek().mayBeEmpty;
+                open.peek().mayBeEmpty = true;
                 return text;
             case ".":
                 return flags.contains("s") ? "\\p{all}" : flags.contains("d") ? text : NO_LINE_END;
@@ -161,9 +176,21 @@ public final class EcmaPattern {
         }
     }
 
+    private void seePart(boolean mayBeEmpty, boolean hasCondition, int end) {
+        open.peek().mayBeEmpty &= mayBeEmpty || follows(end, "?", "*", "{0");
+        open.peek().hasCondition |= hasCondition;
+    }
+
+    private boolean follows(int end, String... starts) {
+        return Stream.of(starts).anyMatch(start -> regex.startsWith(start, end));
+    }
+
     /** Several groups in different choices can have one name. */
     private String reference(Matcher token) {
         hasReferences = true;
+        if (ignoresCase() || open.peek().isBehind) {
+            difference = "a backreference in a lookbehind or under the flag i";
+        }
         String name = token.group("target");
         List<Integer> targets = name == null
                 ? List.of(Integer.parseInt(token.group("number")))
@@ -186,7 +213,9 @@ public final class EcmaPattern {
                     .add(groups);
         }
         if (!text.endsWith(")")) {
-            open.push(new Group(text, captures, groups, flags));
+            Group group = new Group(text, captures, groups, flags);
+            group.isBehind = open.peek().isBehind || (!captures && text.startsWith("(?<"));
+            open.push(group);
         }
         if (token.group("on") != null) {
             String on = flags + token.group("on");
@@ -204,18 +233,27 @@ public final class EcmaPattern {
     private String closeGroup(Group group, int end) {
         flags = group.outerFlags;
         optional.set(group.last + 1, group.hasChoices ? groups + 1 : group.last + 1);
-        if (!group.captures && (group.opening.startsWith("(?<") || group.opening.equals("(?!"))) {
-            differing.set(group.last + 1, groups + 1);
-        } else if (Stream.of("*", "+", "{").anyMatch(repeat -> regex.startsWith(repeat, end))) {
+        boolean looksAround = group.opening.endsWith("=") || group.opening.endsWith("!");
+        int first = group.captures ? group.last : group.last + 1;
+        boolean mayBeEmpty = looksAround || group.hasEmptyChoice || group.mayBeEmpty;
+        seePart(mayBeEmpty, looksAround || group.hasCondition, end);
+        if (mayBeEmpty && group.hasCondition && follows(end, "{") && !follows(end, "{0", "{1}", "{1,")) {
+            difference = "a counted group that can be empty and has an anchor, a lookaround or a backreference";
+        }
+        if (looksAround || (mayBeEmpty && follows(end, "*", "+", "{"))) {
+            differing.set(first, groups + 1);
+        } else if (follows(end, "*", "+", "{")) {
             BitSet inner = optional.get(0, groups + 1);
             inner.clear(0, group.last + 1);
             differing.or(inner);
         }
-        if (Stream.of("?", "*", "{0").anyMatch(repeat -> regex.startsWith(repeat, end))) {
-            optional.set(group.captures ? group.last : group.last + 1, groups + 1);
+        if (follows(end, "?", "*", "{0")) {
+            optional.set(first, groups + 1);
         }
         closed.set(group.captures ? group.last : 0);
-        return !group.captures || firstPass == this ? ")" : ")(?<m" + group.last + ">))";
+        // Only if a repeated group has a choice, Java restores the captures inside it when it gives a round back.
+        String choice = firstPass.referred.get(group.last) ? "|(?!))" : ")";
+        return !group.captures || firstPass == this ? ")" : ")(?<m" + group.last + ">)" + choice;
     }
 
     private boolean ignoresCase() {

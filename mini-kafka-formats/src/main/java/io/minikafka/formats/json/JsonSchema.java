@@ -106,10 +106,8 @@ final class JsonSchema extends ParsedSchema {
             node.path("patternProperties").fieldNames().forEachRemaining(patterns::add);
         });
         return patterns.stream()
-                .filter(EcmaPattern::hasDifferingReference)
-                .map(pattern -> "the pattern " + pattern
-                        + " has a backreference to a group that a repetition can leave out,"
-                        + " or that is in a lookbehind or a negative lookahead; allowed: references to other groups")
+                .flatMap(pattern -> EcmaPattern.difference(pattern).stream()
+                        .map(part -> "the pattern " + pattern + " has " + part + ", which is not supported"))
                 .toList();
     }
 

@@ -59,19 +59,21 @@ final class JavaScriptPatternsTest {
                 "^[\\u{1F600}-\\u{1F64F}]$ 😀 a",
                 "^\\S+\\s\\S+$ a\u00a0b ab",
                 "^(?<the_quote>\")?\\w+\\k<the_quote>$ word \"word",
+                "^(\\w)+\\1$ abb ab",
                 "^caf\\b café cafe",
                 "(?m:^b$) 'a\nb\nc' 'a\u0085b'",
                 "^(?i:é)$ É e",
                 "^(?i:[a-z]+)$ Kſ ı",
                 "^(?s:.).$ '\na' 'a\n'",
                 "^(?:(?<y>a)|(?<y>b))\\k<y>$ bb b",
-                "^(é)(?i:\\1)$ éÉ ée",
                 // What only Java reads, as stored schemas may have it:
+                "^(é)(?i:\\1)$ éÉ ée",
                 "(?m)^b$ 'a\nb\nc' 'a\nbc'",
                 "((?m)a$)\\nb$ 'a\nb' 'a\nb\n'",
                 "(?i)^é(?-i:a)b$ éaB ÉaB",
                 "(?d)^a.b$ 'a\rb' 'a\nb'",
                 "(?i)^abc$ ABC abd",
+                "^(?i:a\\pL)$ Aé A1",
                 "(?s)^a.b$ 'a\nb' ab",
                 "\\A\\p{Alnum}++\\h\\z 'a1 ' a1",
                 "^[[a](]+ a( b",
@@ -95,11 +97,21 @@ final class JavaScriptPatternsTest {
         "^(?:(?<y>a)|(?<y>b)){2}\\k<y>$, 1",
         "(?<=(a|ba))\\1, 1",
         "(?!(a)b)\\1, 1",
+        "(?<=\\1(a))b, 1",
+        "^(?:(?=(a))b|a)\\1$, 1",
+        "^(a*)*\\1$, 1",
+        "^(i)(?i:\\1)$, 1",
+        "^(?:(?<!x)|a){2}b, 1",
+        "'^(?:(?:^|a)b?){10,}$', 1",
+        "^(?:a|b?){2}$, 0",
+        "'^(?:\\b|a){1,2}$', 0",
+        "^(?:(25[0-5]|1?\\d?\\d)\\.?\\b){4}$, 0",
+        "^(?=(?:.*\\d){2})(?:\\w+(?:;|$)){3}, 0",
         "^(?:(\\w)\\1)+$, 0",
         "^(a|b)+(c)?\\1\\2$, 0",
         "^(?:(a)|b)+$, 0"
     })
-    void onlyAStoredSchemaMayHaveAReferenceThatJavaScriptReadsDifferently(String pattern, int violations) {
+    void onlyAStoredSchemaMayHaveAPatternThatJavaScriptReadsDifferently(String pattern, int violations) {
         String quoted = new TextNode(pattern).toString();
         for (String schema : List.of("{\"items\":{\"pattern\":%s}}", "{\"patternProperties\":{%s:true}}")) {
             assertThat(FORMATS.parse(SchemaType.JSON, schema.replace("%s", quoted), Map.of())
@@ -121,13 +133,16 @@ final class JavaScriptPatternsTest {
         Random random = new Random(seed);
         List<List<String>> cases = new ArrayList<>();
         for (int i = Seeds.rounds(5_000); i > 0; i--) {
-            // Java keeps a capture of an earlier round, so only a group that does not repeat is referred to.
             String pattern = random.nextInt(8) == 0
-                    ? "^" + oneOf(random, "", "\\1") + "(?<a_1>" + pattern(random, 0) + ")" + oneOf(random, "", "?")
+                    ? "^" + oneOf(random, "", "\\1") + "(?<a_1>" + pattern(random, 0) + ")"
+                            + oneOf(random, "", "?", "*", "{2}")
                             + pattern(random, 0).replace("|", "") + oneOf(random, "\\1", "\\k<a_1>") + "$"
                     : random.nextInt(3) == 0 ? flags(random) + pattern(random, 1) + ")" : pattern(random, 2);
-            cases.add(List.of(pattern, some(random, 4, CHARACTERS)));
+            if (EcmaPattern.difference(pattern).isEmpty()) {
+                cases.add(List.of(pattern, some(random, 4, CHARACTERS)));
+            }
         }
+        assertThat(cases).hasSizeGreaterThan(Seeds.rounds(5_000) * 4 / 5);
         ObjectMapper json = new ObjectMapper();
         // With its quick check, V8 misses the empty match of (?![^]*?1^)b| and the like.
         Process node = new ProcessBuilder("node", "--no-regexp-quick-check", "-e", ORACLE)
@@ -165,10 +180,7 @@ final class JavaScriptPatternsTest {
             regex.append(
                     switch (random.nextInt(depth > 0 ? 8 : 5)) {
                         case 0 -> oneOf(random, "^", "$", "\\b", "\\B");
-                        // Java ends a group's repetition at an empty round, even below its minimum.
-                        case 5 ->
-                            oneOf(random, "(", "(?:", flags(random)) + pattern(random, depth - 1) + ")"
-                                    + repeat.replace("{2}", "{1,2}");
+                        case 5 -> oneOf(random, "(", "(?:", flags(random)) + pattern(random, depth - 1) + ")" + repeat;
                         case 6 -> oneOf(random, "(?=", "(?!") + pattern(random, depth - 1) + ")";
                         case 7 -> oneOf(random, "(?<=", "(?<!") + oneOf(random, "", "^") + atom(random) + ")";
                         default -> atom(random) + repeat;
