@@ -15,10 +15,12 @@ final class ClientLines {
     static final Pattern MESSAGE = Pattern.compile(
             "\\(\\d+ (rows?|row\\(s\\))( affected)?\\)|\\\\\\.|\\x1a|EOF|[-=_*`]{3}.*"
                     + "|(\\d+|no) (rows?|record\\(s\\)) (selected|in set|returned|affected).*|(INSERT 0|COPY|UPDATE|DELETE) \\d+"
-                    + "|(Time|Elapsed|Run Time|Completion time): .*|Timing is on\\.|SQL>.*|Changed database context .*");
+                    + "|(Time|Elapsed|Run Time|Completion time): .*|Timing is on\\.|SQL>.*|Changed database context .*|Warning: Null value is .*");
 
-    private static final Pattern TOTAL = Pattern.compile("(?i)((grand |sub)?totals?|sum):?");
-    private static final Pattern RULE = Pattern.compile("-++(?:[,;|\t]-++)*+ *");
+    private static final Pattern TOTAL =
+            Pattern.compile("(?i)((grand |sub)?total[se]?|sum(a|me)?|somme|gesamt|totaal):?");
+    private static final Pattern COUNT = Pattern.compile("\\(?\\d+ r");
+    private static final Pattern RULE = Pattern.compile("(?=.*---)-++(?:[,;|\t]-++)*+ *");
     /** A border, a rule with joints or gaps, or the start of a vertical layout. */
     private static final Pattern DRAWING = Pattern.compile("[-+=]*+(?<=[-=]\\+|\\+-)|[-=]++\\+[-+=]++|\\+[-=][-+=]++"
             + "| *+[\u2500-\u257f][\u2500-\u257f ]{2,}|(?=.*--)(-++ ++-[- ]*+|(?=.*\\|)(?=\\||.*[ :])[-:| ]++)"
@@ -28,7 +30,8 @@ final class ClientLines {
 
     private final List<String> names;
     private final List<String> placeholders;
-    private long noteLine; // a line that only its place at the end shows to be no row; 0 if there is none
+    private long
+            noteLine; // a row count, or a note that only its place at the end shows to be no row; 0 if there is none
     private boolean isSetOff; // whether a blank or skipped line follows the last row
     private boolean wasSetOff; // whether the last row followed a gap
     private long rows;
@@ -52,17 +55,23 @@ final class ClientLines {
             boolean underlinesPadding = i > 0
                     && RULE.matcher(lines.get(i)).matches()
                     && lines.get(i - 1).matches(" .*|.* [,;|\t].*");
-            if (underlinesPadding || DRAWING.matcher(lines.get(i)).matches()) {
+            if (underlinesPadding
+                    || (i == 0 && lines.get(0).matches(" .* \\| .*"))
+                    || DRAWING.matcher(lines.get(i)).matches()) {
                 throw CliException.usage(
                         "line " + (first + i) + " belongs to a table that is drawn for the eye",
-                        "psql --csv, sqlite3 -csv -header, duckdb -csv, mysql --batch, sqlcmd -W -s , and sqlplus -M 'csv on' print"
-                                + " a table that can be read; --header-line names the header below a drawn title");
+                        "psql --csv, sqlite3 -csv -header, duckdb -csv -nullvalue '' and sqlplus -M 'csv on' print CSV; the output of"
+                                + " mysql --batch --raw and sqlcmd -W -s , needs --quoting none --null NULL; if only a title is drawn, --header-line names the header");
             }
         }
     }
 
     boolean hasSeenOneRow() {
         return rows == 1;
+    }
+
+    void seeHeader() {
+        noteLine = 0;
     }
 
     void seeGap() {
@@ -74,18 +83,22 @@ final class ClientLines {
         byte first = row.firstByte(0);
         boolean isDigit = first >= '0' && first <= '9';
         boolean breaksDigits = beginWithDigits && rows > 0 && !isDigit;
-        boolean isAlone =
-                names.size() > 1 ? row.width() == 1 : isSetOff || first == '(' || first == '\\' || first == 0x1a;
+        boolean mayBeTotal = breaksDigits || (isSetOff && !wasSetOff);
+        boolean isAlone = names.size() > 1
+                ? row.width() == 1
+                : isSetOff || first == '(' || first == '\\' || first == 0x1a || first == 'W';
         boolean isNote = row.cells() < names.size() && (breaksDigits || (isAlone && isSetOff && !wasSetOff));
         if (((first == '-' || first == '=') && isRule(row))
-                || ((isAlone || breaksDigits) && !row.isQuoted(0) && isMessage(row, isAlone, breaksDigits, isNote))) {
+                || ((isAlone || mayBeTotal)
+                        && !row.isQuoted(row.firstFilled())
+                        && isMessage(row, isAlone, mayBeTotal, isNote))) {
             seeGap();
             return true;
         }
         if (noteLine > 0) {
             throw CliException.usage(
-                    "line " + noteLine + " looks like a note below the table, but rows follow it",
-                    "remove it, or give it all of its cells if it is a row");
+                    "line " + noteLine + " looks like the end of the table, but rows follow it",
+                    "import each table by itself, or give the line all of its cells if it is a row");
         }
         rows++;
         wasSetOff = isSetOff;
@@ -95,13 +108,13 @@ final class ClientLines {
     }
 
     private boolean isMessage(CsvRow row, boolean isAlone, boolean mayBeTotal, boolean mayBeNote) {
-        String text = row.text(0).strip();
+        String text = row.text(row.firstFilled()).strip();
         boolean isKnown = (isAlone && MESSAGE.matcher(text).matches())
                 || (mayBeTotal && TOTAL.matcher(text).matches());
-        if (placeholders.contains(text) || !(isKnown || (mayBeNote && text.contains(" ")))) {
+        if (placeholders.contains(text) || !(isKnown || (mayBeNote && !row.isBlank(0) && text.contains(" ")))) {
             return false;
         }
-        noteLine = isKnown ? noteLine : row.line();
+        noteLine = isKnown && !COUNT.matcher(text).lookingAt() ? noteLine : row.line();
         return true;
     }
 

@@ -77,7 +77,8 @@ final class CsvColumn {
                 name,
                 settings.decimal(),
                 delimiter == ',',
-                isInferred && !rules.isExport(),
+                isInferred,
+                rules.isExport(),
                 allowed.contains(FieldKind.WHOLE));
         this.times = times;
     }

@@ -49,9 +49,10 @@ record CsvLayout(char delimiter, long firstLine, boolean hasTitle, boolean isPad
     private record Reading(CsvLayout layout, int cells, long fittingRows) {}
 
     static CsvLayout of(byte[] head, CsvSettings settings) throws IOException {
-        Matcher declared = DECLARATION.matcher(new String(head, StandardCharsets.ISO_8859_1));
+        String text = new String(head, StandardCharsets.ISO_8859_1);
+        Matcher declared = DECLARATION.matcher(text);
         boolean isDeclared = declared.lookingAt();
-        Matcher ofR = OF_R.matcher(new String(head, StandardCharsets.ISO_8859_1));
+        Matcher ofR = OF_R.matcher(text);
         if (ofR.lookingAt()
                 && settings.delimiter().isEmpty()
                 && settings.headerLine().orElse(1L) == 1) {

@@ -103,6 +103,14 @@ final class CsvRow extends AbstractBaseCsvCallbackHandler<CsvRow> {
         return width;
     }
 
+    /** The first cell that is not blank, or else the first one. */
+    int firstFilled() {
+        return IntStream.range(0, cells)
+                .filter(cell -> !isBlank(cell))
+                .findFirst()
+                .orElse(0);
+    }
+
     byte[] bytes() {
         return bytes;
     }

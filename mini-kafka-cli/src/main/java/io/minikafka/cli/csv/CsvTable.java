@@ -251,8 +251,11 @@ public final class CsvTable {
                     && (!rules.isExport() || rules.isGuessedExport())
                     && Arrays.equals(header, 0, length, row.bytes(), 0, length)) {
                 skips.accept("the input", "repeats its header, and such rows are skipped");
+                clientLines.seeHeader();
             } else if (clientLines.isNoRow(row)) {
-                skips.accept("line " + row.line(), "is no row, and is skipped: " + row.shown(0));
+                skips.accept(
+                        "line " + row.line(),
+                        "is no row, and is skipped unless it has quotes: " + row.shown(row.firstFilled()));
             } else {
                 return true;
             }

@@ -30,14 +30,18 @@ final class NumberCells {
     private static final Pattern AMOUNT = Pattern.compile(
             "(?<before>[-+(\\p{Sc}\\p{Z}]*+)(?<digits>[.,]?\\d(?:.*\\d)?)(?<after>[-+)\\p{Sc}\\p{Z}]*)");
 
+    private static final Pattern DASH_FOR_ZERO = Pattern.compile("\\p{Sc}\\p{Z}*-|-\\p{Z}*\\p{Sc}");
+
     /** Cents show that a number with a plus is no phone number. */
     private static final Pattern CENTS = Pattern.compile(".*[.,]\\d\\d?");
 
+    private static final Set<String> SIGNS = Set.of("0", "-0", "+0", "0-", "0+", "(0)");
     private static final int LEAST_PHONE_DIGITS = 7;
 
     private final String column;
     private final boolean isCommaDelimited;
-    private final boolean mayBeCodes;
+    private final boolean isInferred;
+    private final boolean mayBeCodes; // whether neither a schema nor missing quotes show that digits are numbers
     private final int maxDigits;
     private final boolean isWhole;
 
@@ -49,17 +53,20 @@ final class NumberCells {
     private boolean hasSignedCodes; // cells such as +49 or (12), which are numbers only among amounts
     private boolean isSettled;
 
-    /**
-     * @param mayBeCodes whether neither a schema nor missing quotes show that the cells are meant as numbers
-     * @param isWhole whether the schema takes no fraction
-     */
+    /** @param isWhole whether the schema takes no fraction */
     NumberCells(
-            String column, Optional<DecimalMark> given, boolean isCommaDelimited, boolean mayBeCodes, boolean isWhole) {
+            String column,
+            Optional<DecimalMark> given,
+            boolean isCommaDelimited,
+            boolean isInferred,
+            boolean isExport,
+            boolean isWhole) {
         this.isWhole = isWhole;
         this.column = column;
         this.mark = given.orElse(null);
         this.isCommaDelimited = isCommaDelimited;
-        this.mayBeCodes = mayBeCodes;
+        this.isInferred = isInferred;
+        this.mayBeCodes = isInferred && !isExport;
         this.maxDigits = mayBeCodes ? MAX_INFERRED_DIGITS : Integer.MAX_VALUE;
     }
 
@@ -88,21 +95,27 @@ final class NumberCells {
 
     /** Reads the spellings of banks and spreadsheets, such as {@code +5,25}, {@code 5.25-} and {@code ($5.25)}. */
     private Optional<String> amount(String text, CsvRow row, int cell) {
-        Matcher parts = AMOUNT.matcher(text);
+        Matcher parts = AMOUNT.matcher(DASH_FOR_ZERO.matcher(text).matches() ? text.replace('-', '0') : text);
         if (!parts.matches()) {
             return Optional.empty();
         }
         String digits = parts.group("digits");
-        String around = (parts.group("before") + "0" + parts.group("after")).replaceAll("\\p{Z}", "");
-        String signs = around.replaceFirst("\\p{Sc}", "");
-        String unit = around.replaceAll("\\P{Sc}", "");
+        String signs = "";
+        String unit = "";
+        for (char one : (parts.group("before") + "0" + parts.group("after")).toCharArray()) {
+            if (unit.isEmpty() && Character.getType(one) == Character.CURRENCY_SYMBOL) {
+                unit += one;
+            } else if (!Character.isSpaceChar(one)) {
+                signs += one;
+            }
+        }
         boolean isPlus = signs.contains("+");
-        boolean isCertain = !mayBeCodes
-                || !unit.isEmpty()
-                || (isPlus ? CENTS.matcher(digits).matches() : digits.matches(".*[.,].*"));
-        boolean isCode =
-                (isSettled && !hasAmounts) || digits.replaceAll("\\D", "").length() >= LEAST_PHONE_DIGITS;
-        if (!signs.matches("[-+]?0|0[-+]|\\(0\\)")
+        boolean isSum = !unit.isEmpty()
+                || (isPlus ? CENTS.matcher(digits).matches() : digits.contains(".") || digits.contains(","));
+        boolean isCertain = !isInferred || (isSum && !signs.endsWith("+")); // 3.8+ may mean "or more"
+        boolean isCode = (isSettled && !hasAmounts)
+                || (!isSum && digits.chars().filter(Character::isDigit).count() >= LEAST_PHONE_DIGITS);
+        if (!SIGNS.contains(signs)
                 || (!isCertain && isCode)
                 || !(unit.isEmpty() || currency.isEmpty() || unit.equals(currency))) {
             return Optional.empty();
@@ -125,7 +138,7 @@ final class NumberCells {
     Optional<String> currencyWarning() {
         return Optional.of("the amounts in the column " + column + " become numbers without their " + currency
                         + "; --text " + ShellWord.of(column) + " keeps the column as text")
-                .filter(warning -> mayBeCodes && !currency.isEmpty());
+                .filter(warning -> isInferred && !currency.isEmpty());
     }
 
     /** @throws CliException if a cell so far has two meanings */

@@ -2,6 +2,7 @@ package io.minikafka.cli.records;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.records.RecordSource.Place;
 import java.io.IOException;
@@ -10,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -28,19 +28,20 @@ enum Envelope {
             {key: (.key | b), value: (.value | b), timestamp, headers: [.headers[]? | .value |=
             (if .size and (.payload | tostring | test("^\\".*\\"$")) then .payload | fromjson else b end)]}"""),
     REST_V3(
-            "the REST Proxy API v3",
-            ".restType|.data .schema_(id|version)|.schema_(id|version) .data|^entries$ & !offset",
+            "the REST Proxy API v3 (a value that only resembles it must be a string)",
+            ".restType|.schema_(id|version)|partition_id|key .data value .data|^entries$ & .data|^entries$ & !offset",
             """
             def b: if .data == null then null elif .type == "BINARY" then {base64: .data} elif .type == "STRING" then .data
             else .data | tojson end; .entries[]? // . | {key: (.key | b), value: (.value | b), timestamp, PROXY_HEADERS}"""),
     REST_V2(
             "the REST Proxy API v2, Strimzi's bridge or Karapace, whose FORMAT is binary, json or text",
             "topic key( .\\w+)* value( .\\w+)* partition offset|^((key|value)_schema(_id)? )*records( (key|value)_schema(_id)?)*$|topic partition offset timestamp key value (base64|headers headers.name)",
-            """
-            def b: if . == null then . else {binary: {base64: .}, json: tojson, text: .}[$format] // error("replace FORMAT") end;
-            .records[]? // . | {key: (.key | b), value: (.value | b), timestamp, PROXY_HEADERS}"""),
-    KAFKACTL("kafkactl or Kafbat UI", "Partition & Offset", """
-            {key: .Key, value: (.Value // .Content), timestamp: .Timestamp, headers: .Headers}"""),
+            "BY_FORMAT .records[]? // . | {key: (.key | b), value: (.value | b), timestamp, PROXY_HEADERS}"),
+    KAFKACTL(
+            "kafkactl or Kafbat UI, whose FORMAT is text if no key or value is binary, and binary after kafkactl consume"
+                    + " --key-encoding=base64 --value-encoding=base64; binary headers stay base64 text",
+            "Partition & Offset & !value|Message",
+            "BY_FORMAT {key: (.Key | b), value: (.Value // .Content | b), timestamp: .Timestamp, headers: .Headers}"),
     KAFDROP("Kafdrop", "offset & message & !value", "{key, value: .message, timestamp, headers}"),
     KCAT_FAILURE("kcat, which could not decode it", "key_error|payload_error", ""),
     KAF_0("kaf", "offset & payload & !value|tstype|broker", """
@@ -66,6 +67,10 @@ enum Envelope {
                     .split(" ", -1));
 
     private static final Set<String> REST_TYPES = Set.of("BINARY", "JSON", "STRING", "AVRO", "JSONSCHEMA", "PROTOBUF");
+    private static final String EXACT =
+            "if (9007199254740993 | tostring | endswith(\"2\")) and any(.. | numbers; length > 9e15) then error(\"this jq rounds long numbers\") else . end";
+    private static final String BY_FORMAT =
+            "def b: if . == null then . else {binary: {base64: .}, json: tojson, text: .}[$format] // error(\"replace FORMAT\") end;";
     private static final String PROXY_HEADERS =
             "headers: [.headers[]? | {key: (.key // .name), value: (.value | if . then {base64: .} else . end)}]";
 
@@ -104,15 +109,19 @@ enum Envelope {
     static void requireMeantAsValue(byte[] json, Place place, InputWarnings warnings) throws IOException {
         List<String> names = new ArrayList<>();
         try (JsonParser parser = new JsonFactory().createParser(json)) {
-            for (parser.nextToken(); parser.nextFieldName() != null; parser.skipChildren()) {
-                names.add(parser.currentName());
-                parser.nextToken();
+            while (parser.nextToken() != null) {
+                if (parser.hasToken(JsonToken.FIELD_NAME)) {
+                    boolean isInner = parser.getParsingContext().getNestingDepth() > 1;
+                    names.add((isInner ? "." : "") + parser.currentName().replace(' ', '_'));
+                }
             }
         }
-        if (has(String.join(" ", names), "[pP]artition(ID)? & [oO]ffset & [vV]alue|payload|message")) {
+        if (has(
+                String.join(" ", names),
+                "[pP]artition(ID)?|.timestampType & [oO]ffset|.offset & [vV]alue|payload|message|records")) {
             warnings.requireMeant(
                     place.toString(),
-                    "looks like an exported record, but all of it becomes the value; --json reads records that are exported as JSON");
+                    "looks like an exported record, but all of it becomes the value; export the records as JSON, from which --json reads keys and tombstones");
         }
     }
 
@@ -125,13 +134,16 @@ enum Envelope {
                                 .find());
     }
 
-    /** The command prints all records or none. Before version 1.7, jq rounds long numbers. */
+    /** The command prints all records or none. */
     private String advice() {
-        String filter =
-                conversion.replace("PROXY_HEADERS", PROXY_HEADERS).lines().collect(Collectors.joining(" "));
+        String filter = conversion
+                .replace("BY_FORMAT", BY_FORMAT)
+                .replace("PROXY_HEADERS", PROXY_HEADERS)
+                .replace('\n', ' ');
         return filter.isEmpty()
                 ? "export the topic again without decoding"
-                : "convert the file with jq 1.7 or later: jq -cs " + (this == REST_V2 ? "--arg format FORMAT " : "")
-                        + "'flatten | map(" + filter + ")[]' FILE > records.jsonl";
+                : "convert the file with jq 1.7 or later: jq -cs "
+                        + (filter.contains("$format") ? "--arg format FORMAT " : "") + "'" + EXACT + " | flatten | map("
+                        + filter + ")[]' FILE > records.jsonl";
     }
 }

@@ -23,7 +23,11 @@ record FormatHint(Lines lines, String name, InputWarnings warnings) implements L
 
     private void look(String first) {
         String title = "\"?\\p{L}[\\p{L}\\w ]++\"?";
-        if (first.matches("[\\[{]|\\[\\s*\\{.*")) {
+        if (first.matches("(?s)((CreateTime|LogAppendTime|Partition|Offset):\\d+|NO_TIMESTAMP|NO_HEADERS)\t.*")) {
+            warnings.requireMeant(
+                    name,
+                    "looks like the output of kafka-console-consumer, whose labels and nulls would become data; --json reads what kcat -J exports");
+        } else if (first.matches("[\\[{]|\\[\\s*\\{.*")) {
             warnings.tell(
                     name,
                     "looks like a JSON document, but each line becomes a record; --json reads exported records, --json-values other values, and --whole writes it as one",

@@ -18,7 +18,8 @@ import picocli.CommandLine.Option;
 
 /** The options of {@code produce} that say how its input is read. */
 final class InputFormat {
-    static final String RAW_HINT = "--encoding names another encoding, and --raw takes lines of binary data";
+    static final String RAW_HINT =
+            "--encoding names another encoding of text, and --raw takes lines of binary data; in JSON, such data needs the base64 of consume --json";
     private static final String VALUES_HINT = "--json-values reads JSON, in which a string needs its quotes";
 
     @Option(

@@ -112,7 +112,7 @@ final class JsonFields {
                 case "key" -> key = bytes("key");
                 case "value" -> value = bytes("value");
                 case "timestamp" -> timestamp = timestamp();
-                case "headers" -> headers = headers(names.contains("broker"));
+                case "headers" -> headers = headers(isOfKcat(names));
                 case "partition" ->
                     export.origin.seePartition(parser.skipChildren().getValueAsInt(-1));
                 case "transaction", "truncated" -> requireWholeAndCommitted();
@@ -166,7 +166,7 @@ final class JsonFields {
 
     /** {@code kcat -J} has other names for the value and the timestamp, which follow its field {@code tstype} or {@code broker}. */
     private void readOther(Set<String> names) throws IOException {
-        boolean isOfKcat = (names.contains("tstype") || names.contains("broker")) && !names.contains("value");
+        boolean isOfKcat = isOfKcat(names);
         if (isOfKcat && parser.currentName().equals("payload")) {
             hasKcatPayload = true;
             kcatPayload = bytes("payload");
@@ -175,6 +175,10 @@ final class JsonFields {
         } else {
             parser.skipChildren();
         }
+    }
+
+    private static boolean isOfKcat(Set<String> names) {
+        return (names.contains("tstype") || names.contains("broker")) && !names.contains("value");
     }
 
     /** Reads a field such as {@code valueAsJson}. Null if it is neither encoded nor comparable with the stored bytes. */

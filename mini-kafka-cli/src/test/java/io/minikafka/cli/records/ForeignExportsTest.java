@@ -14,6 +14,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Records as other programs save them. An apostrophe stands for a quote, a tilde for a line feed, and a dash for null. */
 @DisabledOnOs(OS.WINDOWS) // the advice is for a POSIX shell
@@ -31,6 +32,8 @@ final class ForeignExportsTest {
             Conduktor | {'timestamp':5,'partition':0,'offset':1,'key':null,'value':{'id': '4'}} | - {'id':'4'} [] 5
             AKHQ      | [{'partition':0,'offset':1,'timestamp':'2027-01-08T11:00:00.5+01:00','headers':[{'key':'h','value':'x'}],'key':'k','value':'v'}] | k v [h=x] 1799402400500
             Karapace  | [{'topic':'t','partition':0,'offset':0,'timestamp':5,'key':null,'value':{'n':1}}] | - {'n':1} [] 5
+            kcat 1.5  | {'topic':'t','partition':0,'offset':0,'tstype':'create','ts':5,'headers':['h','x'],'key':'k','payload':'v'} | k v [h=x] 5
+            a type    | {'key':'k','value':{'type':'AVRO','subject':'s'}} | k {'type':'AVRO','subject':'s'} []
             our own   | {'topic':'t','partition':0,'offset':0,'timestamp':5,'key':'abcd','value':'efgh','headers':[]} | abcd efgh [] 5
             no wrapper | {'key':{'data':1},'value':{'type':'order','data':'JSON'}}~{'value':{'type':'JSON','data':1,'id':2}}~{'value':{'payload':'x','encoding':'text'}} | {'data':1} {'type':'order','data':'JSON'} [] ~ - {'type':'JSON','data':1,'id':2} [] ~ - {'payload':'x','encoding':'text'} []
             """)
@@ -49,14 +52,17 @@ final class ForeignExportsTest {
             API v3   | | {'key':{'type':'STRING','data':'k1'},'value':{'type':'JSON','data':{'n':1}}} | k1 {'n':1} []
             API v3   | | {'partition_id':1,'headers':[{'name':'h','value':'/w=='},{'name':'n'}],'key':{'data':'k','type':'JSON'},'value':{'type':'BINARY','data':'/w=='},'timestamp':'2027-01-08T10:00:00Z'}~{'key':{'type':'STRING','data':'k'}} | 'k' ÿ [h=ÿ, n=-] 1799402400000 ~ k - []
             API v3   | | {'value':{'schema_id':3,'data':{'n':1}}} | - {'n':1} []
+            API v3   | | {'key':{'data':7},'value':{'data':{'n':1}}} | 7 {'n':1} []
+            API v3   | | {'partition_id':1,'value':{'data':{'n':1}}} | - {'n':1} []
             API v3   | | {'entries':[{'id':'1','value':{'type':'STRING','data':'v'}}]} | - v []
             Strimzi  | binary | [{'topic':'t','key':'azE=','value':'/w==','partition':0,'offset':0},{'topic':'t','key':'azE=','value':null,'partition':0,'offset':1}] | k1 ÿ [] ~ k1 - []
             Strimzi  | json | [{'topic':'t','key':'k','value':false,'partition':0,'offset':0,'timestamp':5,'headers':[{'key':'h','value':'dDE='}]}] | 'k' false [h=t1] 5
             Strimzi  | text | {'records':[{'key':'k','value':'v','headers':[{'key':'h','value':'dDE='}]}]} | k v [h=t1]
             Karapace | binary | [{'topic':'t','partition':0,'offset':0,'timestamp':5,'key':null,'value':'/w=='}] | - ÿ [] 5
             Karapace | json | [{'topic':'t','partition':0,'offset':0,'timestamp':5,'key':null,'value':{'n':1},'headers':[{'name':'h','value':'dDE='}]}] | - {'n':1} [h=t1] 5
-            kafkactl | | {~'Partition':0,'Offset':0,'Headers':{'h':'x'},'Key':'k','Value':'v','Timestamp':'2027-01-08T10:00:00Z'~}~{'Partition':0,'Offset':1,'Key':'k','Value':null} | k v [h=x] 1799402400000 ~ k - []
-            Kafbat   | | [{'Offset':1,'Key':'k','Partition':0,'Headers':{},'Timestamp':'2027-01-08T10:00:00.000Z'},{'Content':'v','Offset':2,'Partition':0}] | k - [] 1799402400000 ~ - v []
+            kafkactl | binary | {'Partition':0,'Offset':0,'Key':'azE=','Value':'/w=='}~{'Partition':0,'Offset':1,'Key':'azE=','Value':null} | k1 ÿ [] ~ k1 - []
+            kafkactl | text | {~'Partition':0,'Offset':0,'Headers':{'h':'x'},'Key':'k','Value':'v','Timestamp':'2027-01-08T10:00:00Z'~}~{'Partition':0,'Offset':1,'Key':'k','Value':null} | k v [h=x] 1799402400000 ~ k - []
+            Kafbat   | text | [{'Offset':1,'Key':'k','Partition':0,'Headers':{},'Timestamp':'2027-01-08T10:00:00.000Z'},{'Content':'v','Offset':2,'Partition':0}] | k - [] 1799402400000 ~ - v []
             Kafdrop  | | [{'partition':0,'offset':0,'message':'v','key':'k','headers':{'h':null},'timestamp':'2027-01-08T10:00:00.000Z'},{'partition':0,'offset':1,'message':null,'key':'k'}] | k v [h=-] 1799402400000 ~ k - []
             kaf      | | {'headers':[{'Key':'aA==','Value':'/w=='}],'key':7,'offset':0,'partition':0,'payload':{'n':1},'timestamp':'2027-01-08T10:00:00Z'} | 7 {'n':1} [h=ÿ] 1799402400000
             kaf      | | {'topic':'t','partition':0,'offset':0,'headers':[{'key':'h','value':'x'}],'key':'','payload':'v'} | - v [h=x]
@@ -83,6 +89,7 @@ final class ForeignExportsTest {
             raw data  | {'partitionID':0,'headers':[],'value':{'payload':'','rawPayload':'','encoding':'json','size':99999}}
             tombstone | {'key':'k','offset':0,'partition':0,'payload':''}
             truncated | {'timestampType':'CREATE_TIME','offset':0,'value':'v','exceededFields':['value']}
+            FORMAT    | {'Partition':0,'Offset':0,'Value':'/w=='}
             FORMAT    | {'records':[{'value':'abcd'}]}
             """)
     void aConversionPrintsNoRecordIfTheExportLacksData(String cause, String export) throws IOException {
@@ -92,6 +99,31 @@ final class ForeignExportsTest {
                 .startsWith("jq: error")
                 .contains(cause)
                 .hasLineCount(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"value", "Message"})
+    void noConversionIsAdvisedThatWouldMakeATombstoneOfAValue(String field) throws IOException {
+        String line = text("{'Partition':0,'Offset':0,'" + field + "':'v'}");
+
+        assertThat(TriedImport.ofFile(folder, line, JSON).said()).isNotEmpty().doesNotContain("jq");
+    }
+
+    @Test
+    void aConversionRoundsNoNumberWithAnyVersionOfJq() throws IOException {
+        String export = text("{'value':{'type':'JSON','data':[12345678901234567891]}}");
+
+        assertThat(TriedImport.shell(folder, command(TriedImport.ofFile(folder, export, JSON))))
+                .containsAnyOf("[12345678901234567891]", "this jq rounds long numbers");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"CreateTime:5\tk\tnull", "Partition:0\tOffset:1\tk\tv", "NO_HEADERS\tk\tv"})
+    void whatTheConsoleConsumerAddsBecomesNoKey(String line) throws IOException {
+        TriedImport refused = TriedImport.ofPipe(line, List.of("-k", "\t"));
+
+        assertThat(refused.records()).isEmpty();
+        assertThat(refused.said()).contains("kafka-console-consumer", "kcat -J");
     }
 
     @Test
@@ -157,6 +189,8 @@ final class ForeignExportsTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             --json-values | [{'Value':'v','Offset':1,'Key':'k','Partition':0}]
             --json-values | {'partition':0,'offset':0,'key':'k','payload':'v'}
+            --json-values | {'type':'MESSAGE','message':{'partition':0,'offset':1,'timestampType':'CREATE_TIME','content':'v'}}
+            --json-values | {'records':{'t-0':[{'partition':0,'offset':1,'timestampType':'CREATE_TIME','value':'dg=='}]}}
             --csv         | timestamp;partition;offset;key;value~5;0;1;k;v
             --csv         | timestamp,partitionID,offset,key,value,keySize~5,0,1,k,v,1
             """)

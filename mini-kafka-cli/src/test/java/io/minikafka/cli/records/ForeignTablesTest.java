@@ -40,6 +40,9 @@ final class ForeignTablesTest {
                 "```csv~id,item,amount~1,coffee,3.50~2,tea,2.75~```",
                 "id,item,amount~==========~1,coffee,3.50~2,tea,2.75~*** END OF REPORT ***",
                 "id,item,amount~1,coffee,3.50~2,tea,2.75~---,---,---~Total,,6.25",
+                "id,item,amount~1,coffee,3.50~2,tea,2.75~,Total,6.25",
+                "id,item,amount~1,coffee,3.50~2,tea,2.75~Summe,,6.25",
+                "id,item,amount~1,coffee,3.50~(1 row)~id,item,amount~2,tea,2.75~(1 row)",
                 "id,item,amount~1,coffee,3.50~2,tea,2.75~Number of rows,2",
                 "SQL> select id, item, amount from t;~~'id','item','amount'~1,'coffee',3.50~2,'tea',2.75~~2 rows selected.~~SQL> spool off~"
             })
@@ -61,6 +64,8 @@ final class ForeignTablesTest {
             name~Ann~(1 row)~Time: 1.2 ms      | {'name':'Ann'}
             SQL> select 1;~name~Ann~~1 row selected. | {'name':'Ann'}
             name,city~Ann,Rome~~Saved by the shop | {'name':'Ann','city':'Rome'}
+            name,n~Ann,1~----,---~sum,1        | {'name':'Ann','n':1}
+            name~Ann~Warning: Null value is eliminated by an aggregate. | {'name':'Ann'}
             a,b~-,-~~(0 rows affected)         | ``
             """)
     void suchLinesAreAlsoFoundInNarrowTables(String table, String expected) throws IOException {
@@ -73,8 +78,12 @@ final class ForeignTablesTest {
             name,city~-,-~Total,Rome~(2 rows),Oslo @ {'name':'-','city':'-'}{'name':'Total','city':'Rome'}{'name':'(2 rows)','city':'Oslo'}
             'a'~'(2 rows)'~'---'                   @ {'a':'(2 rows)'}{'a':'---'}
             a~x~~Ann Lee~(not known)               @ {'a':'x'}{'a':'Ann Lee'}{'a':'(not known)'}
+            a,b~x,y~'---',---                      @ {'a':'x','b':'y'}{'a':'---','b':'---'}
             a,b~1,x~EOF 2,y~Sumo,z                 @ {'a':'1','b':'x'}{'a':'EOF 2','b':'y'}{'a':'Sumo','b':'z'}
             'a','b'~1,'x~|---|---|~y'              @ {'a':1,'b':'x\\n|---|---|\\ny'}
+            name,city~Ann ,Rome~-,-                @ {'name':'Ann ','city':'Rome'}{'name':'-','city':'-'}
+            'age','n'~18+,3~65+,4                  @ {'age':'18+','n':3}{'age':'65+','n':4}
+            disk partition,byte offset,max value~1,2,3 @ {'disk partition':1,'byte offset':2,'max value':3}
             'item' 'n'~'hot tea' 2                 @ {'item':'hot tea','n':2}
             """)
     void aRowThatResemblesSuchALineStaysARow(String table, String expected) throws IOException {
@@ -94,13 +103,31 @@ final class ForeignTablesTest {
                 "id         ,item      \r~-----------,----------\r~          1,coffee    \r~",
                 "-[ RECORD 1 ]--~id     | 1~item   | coffee~",
                 "*************************** 1. row ***************************~  id: 1~item: coffee~",
+                "  1 | coffee | 3.5~  2 | tea    |   7~",
                 "  id = 1~item = coffee~"
             })
     void aDrawnTableIsRefusedWithTheOptionsThatPrintCsv(String table) throws IOException {
         for (TriedImport refused : bothWays(table, with(FORCED, "--short-rows"))) {
             assertThat(refused.records()).isEmpty();
-            assertThat(refused.said()).contains("psql --csv", "sqlite3", "duckdb", "mysql", "sqlcmd", "sqlplus");
+            assertThat(refused.said())
+                    .contains(
+                            "psql --csv",
+                            "sqlite3",
+                            "duckdb -csv -nullvalue ''",
+                            "mysql --batch --raw",
+                            "sqlcmd",
+                            "sqlplus");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a\tb~'x'\tNULL~C:\\new\t1~", "a,b~---,---~'x',NULL~C:\\new,1~~(2 rows affected)~"})
+    void whatMysqlAndSqlcmdPrintIsReadWithTheAdvisedOptions(String table) throws IOException {
+        String advice = TriedImport.ofPipe("+---+\n| a |\n", CSV).advice("--quoting[^;]*");
+
+        assertThat(TriedImport.ofFile(folder, text(table), List.of(("--csv --yes " + advice).split(" ")))
+                        .values())
+                .isEqualTo(text("{'a':'\\'x\\'','b':null}{'a':'C:\\\\new','b':1}"));
     }
 
     @ParameterizedTest
@@ -109,6 +136,9 @@ final class ForeignTablesTest {
             5.25- 12.00 1.50+       | -5.25 12.00 1.50
             (5.25) (1,234.50) 7     | -5.25 -1234.50 7
             1.234,50- 3-            | -1234.50 -3
+            3.8+ 3.10+              | '3.8+' '3.10+'
+            12,345.67+ 5.25-        | 12345.67 -5.25
+            $5.25 _$-___            | 5.25 0
             +5 -3 0                 | 5 -3 0
             $1,234.50 -$5 ($7.25) $-2 | 1234.50 -5 -7.25 -2
             5,25_€ -1.234,00_€      | 5.25 -1234.00
@@ -132,11 +162,12 @@ final class ForeignTablesTest {
         }
     }
 
-    @Test
-    void aNoteThatMayBeAShortRowIsNeverSkippedAmongRows() throws IOException {
-        TriedImport refused = TriedImport.ofFile(folder, text("a,b~1,x~No 2~3,z"), with(FORCED, "--short-rows"));
+    @ParameterizedTest
+    @ValueSource(strings = {"a,b~1,x~No 2~3,z", "a,b~1,x~(1 rows affected)~sku,qty~---,---~A,5"})
+    void noRowMayFollowTheEndOfTheTable(String table) throws IOException {
+        TriedImport refused = TriedImport.ofFile(folder, text(table), with(FORCED, "--short-rows"));
 
-        assertThat(refused.said()).contains("line 3 looks like a note below the table, but rows follow it");
+        assertThat(refused.said()).contains("line 3 looks like the end of the table, but rows follow it");
         assertThat(refused.records()).isEmpty();
     }
 
