@@ -30,6 +30,9 @@ public final class ProducerConfig {
     /** Larger batches compress better, and the commit of a transaction sends its records anyway. */
     private static final long USEFUL_LINGER_MS = 5;
 
+    /** With {@code acks=0}, a batch that the broker refuses as too large is lost, and not split. */
+    private static final int UNACKNOWLEDGED_BYTES = 16 << 10;
+
     public static final Key<String> KEY_SERIALIZER = new Key<>(
             "key.serializer",
             "",
@@ -218,7 +221,8 @@ public final class ProducerConfig {
         this.maxRequestSize = settings.get(MAX_REQUEST_SIZE);
         this.batchSizes = settings.get(BATCH_SIZE)
                 .map(bytes -> BatchSizes.fixed((int) Math.min(bytes, Math.min(bufferMemory, maxRequestSize))))
-                .orElseGet(() -> BatchSizes.growing(maxRequestSize, bufferMemory));
+                .orElseGet(() -> BatchSizes.growing(
+                        acks == 0 ? Math.min(maxRequestSize, UNACKNOWLEDGED_BYTES) : maxRequestSize, bufferMemory));
         this.compression = Compression.ofName(settings.get(COMPRESSION_TYPE));
         this.transactionalId = Optional.of(settings.get(TRANSACTIONAL_ID)).filter(id -> !id.isEmpty());
         this.choosesLinger = settings.get(LINGER_MS).isEmpty();

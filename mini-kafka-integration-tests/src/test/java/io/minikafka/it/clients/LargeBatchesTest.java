@@ -98,6 +98,14 @@ final class LargeBatchesTest extends CliTestBase {
         assertThat(read("throttled", Map.of("client.id", "slow"))).isEqualTo(VALUES);
     }
 
+    /** Nobody would learn that a larger batch was refused, for example after its topic's limit was lowered. */
+    @Test
+    void batchesStaySmallWithoutAcknowledgements() {
+        create("unacknowledged", 1);
+
+        assertThat(write("unacknowledged", Map.of("acks", "0"))).isLessThanOrEqualTo(16 << 10);
+    }
+
     @Test
     void theTopicOfAQueueKeepsSmallBatches() {
         ok(run("queues", "create", "mailers", "mails"));
