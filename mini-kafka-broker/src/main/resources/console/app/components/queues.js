@@ -20,6 +20,7 @@ import { table } from './table.js';
 
 /** @type {Count[]} */
 export const WAITING = ['waitingBackoff', 'waitingDelay', 'waitingKey', 'waitingTransaction'];
+export const ISOLATION = 'share.isolation.level';
 
 /**
  * @param {QueuePartition[]} partitions
@@ -46,7 +47,17 @@ export function totalText(partitions, ...counts) {
 
 /** @param {QueuePartition} p whether its next jobs are behind an open transaction */
 export function isBlocked(p) {
-    return p.ready === 0 && p.waitingTransaction > 0;
+    return (p.ready === 0 && p.waitingTransaction > 0) || p.limits.some(({ setting }) => setting === ISOLATION);
+}
+
+/**
+ * The limits that a partition has reached. A leader reports an open transaction only if it lasts, and only while it has workers.
+ *
+ * @param {Queue} queue
+ * @param {QueuePartition} p
+ */
+export function limitsOf({ state }, p) {
+    return state !== 'stable' && p.limits.length === 0 && isBlocked(p) ? [{ setting: ISOLATION, offset: null }] : p.limits;
 }
 
 /** @param {Queue} queue the names of the topics that it reads */
@@ -73,10 +84,12 @@ export function waitingLetters(queue) {
  * @param {HTMLElement} badge
  * @param {Queue} queue
  */
-export function queueBadge(badge, { state, partitions }) {
+export function queueBadge(badge, queue) {
+    const { state, partitions } = queue;
+    const limits = partitions.flatMap((p) => limitsOf(queue, p));
     const [text, kind] = partitions.some((p) => p.deadLetterError !== null) ? ['dead letters fail', 'bad']
-        : partitions.some((p) => p.limits.some(({ setting }) => setting !== 'share.isolation.level')) ? ['at a limit', 'warn']
-        : partitions.some(isBlocked) ? ['waits for a transaction', 'warn']
+        : limits.some(({ setting }) => setting !== ISOLATION) ? ['at a limit', 'warn']
+        : limits.length > 0 ? ['waits for a transaction', 'warn']
         : state === 'stable' ? [state, 'good']
         : ['no members', 'plain']; // Kafka's "empty" would seem to be about its records
     setText(badge, text);

@@ -10,6 +10,9 @@ import { notify } from './notices.js';
 
 const INTERNAL = ['__consumer_offsets', '__transaction_state', '__schemas'];
 
+/** The note below a table that has the numbers of records. */
+export const BY_OFFSETS = 'Records are counted by offsets, which include transaction markers and what compaction has removed.';
+
 /** @param {string} name a user's topic from before the registry can have the name of its topic */
 export function isInternal(name) {
     return INTERNAL.includes(name) && samples.last?.metadata.topics.find((topic) => topic.name === name)?.internal !== false;

@@ -12,7 +12,7 @@ import { describeQueues, queuesTable, total } from '../components/queues.js';
 import { table } from '../components/table.js';
 import { throughputPanel } from '../components/throughput.js';
 import { attentionRank, needsAttention, VERDICT_COLUMN } from '../components/verdict.js';
-import { isInternal, rateText, recordsText } from '../components/topics.js';
+import { BY_OFFSETS, isInternal, rateText, recordsText } from '../components/topics.js';
 import { connection } from '../connection.js';
 import { fill, h, setText } from '../dom.js';
 import { bytes, clock, count, counted, short } from '../format.js';
@@ -128,7 +128,7 @@ export function overviewPage({ root, signal, title }) {
         h('div', { class: 'columns' },
             recordsPanel.root,
             panel('Growth', { calls: () => CALLS[0] }, size.root).root,
-            panel('Busiest topics', { calls: () => CALLS[0] }, busiest.root).root,
+            panel('Busiest topics', { calls: () => CALLS[0] }, busiest.root, h('p', { class: 'note' }, BY_OFFSETS)).root,
             panel('Groups', { calls: () => describeGroups(samples.last) }, behind.root).root),
         queuesPanel.root,
         throughputPanel({}, signal));

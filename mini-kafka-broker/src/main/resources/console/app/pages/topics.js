@@ -5,7 +5,7 @@ import { showBadge } from '../components/mirrors.js';
 import { heading, panel } from '../components/panel.js';
 import { table } from '../components/table.js';
 import { loadSubjects, marksByTopic, showMarks } from '../components/topic-marks.js';
-import { deleteTopic, isInternal, rateText, recordsText, replicasOf } from '../components/topics.js';
+import { BY_OFFSETS, deleteTopic, isInternal, rateText, recordsText, replicasOf } from '../components/topics.js';
 import { fill, h } from '../dom.js';
 import { bytes, count } from '../format.js';
 import { offer } from '../permissions.js';
@@ -67,7 +67,8 @@ function topicsPage({ root, query, signal, title }) {
     });
     const all = panel('All topics', { id: 'topics', calls: () => ({ method: 'describeLogDirs', params: {} }) },
         h('div', { class: 'bar' }, filter, h('label', { class: 'check' }, internal, 'internal ones too')),
-        topics.root);
+        topics.root,
+        h('p', { class: 'note' }, BY_OFFSETS));
     fill(root,
         heading('Topics', createTopicButton(signal)),
         all.root);

@@ -1,5 +1,5 @@
 // @ts-check
-import { isBlocked } from '../../components/queues.js';
+import { ISOLATION, limitsOf } from '../../components/queues.js';
 import { fill, h } from '../../dom.js';
 import { link } from '../../router.js';
 
@@ -17,9 +17,9 @@ export function problemList() {
     let shown = '';
     return {
         root,
-        /** @param {import('../../components/queues.js').QueuePartition[]} partitions */
-        update: (partitions) => {
-            const problems = partitions.flatMap(problemsOf);
+        /** @param {import('../../components/queues.js').Queue} queue */
+        update: (queue) => {
+            const problems = queue.partitions.flatMap((p) => problemsOf({ ...p, limits: limitsOf(queue, p) }));
             const text = problems.map((problem) => problem.textContent).join();
             if (text === shown) return; // keeps the focus, and a screen reader does not repeat them
             shown = text;
@@ -32,13 +32,10 @@ export function problemList() {
  * @param {import('../../components/queues.js').QueuePartition} p
  * @returns {HTMLElement[]}
  */
-function problemsOf(p) {
-    const { topic, partition, deadLetterError } = p;
-    // Only a leader with workers reports this limit.
-    const limits = isBlocked(p) && p.limits.length === 0 ? [{ setting: 'share.isolation.level', offset: null }] : p.limits;
+function problemsOf({ topic, partition, limits, deadLetterError }) {
     const name = `${topic}-${partition}`;
     const reached = limits.map(({ setting, offset }) => h('p', { class: 'hint' },
-        h('strong', {}, name), setting === 'share.isolation.level' ? [' waits for ', h('a', { href: link(['transactions']) }, 'an open transaction'), '.']
+        h('strong', {}, name), setting === ISOLATION ? [' waits for ', h('a', { href: link(['transactions']) }, 'an open transaction'), '.']
             : [' has reached ', h('code', {}, setting), '. ', EFFECTS.get(setting) ?? 'No new record is read.'],
         offset !== null && [' The cause is ', recordLink(topic, partition, offset, `the record at offset ${offset}`), '.']));
     return deadLetterError === null ? reached : [

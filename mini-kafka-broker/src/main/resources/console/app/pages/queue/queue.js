@@ -95,7 +95,7 @@ export function queuePage({ root, path: [groupId], signal, title }) {
         fill(failure);
         content.hidden = badge.hidden = false;
         queueBadge(badge, queue);
-        problems.update(queue.partitions);
+        problems.update(queue);
         FIGURES.forEach(([, counts, notes], i) => {
             if (counts) setText(figures[i].value, totalText(queue.partitions, ...counts));
             setText(figures[i].note, Object.entries(notes)

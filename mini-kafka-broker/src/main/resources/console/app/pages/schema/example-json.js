@@ -31,17 +31,24 @@ export function jsonSchemaExample(text) {
             case 'object': {
                 const required = (schema.required ?? []).map((/** @type {string} */ name) => [name, schema.additionalProperties ?? {}]);
                 const properties = Object.entries({ ...Object.fromEntries(required), ...schema.properties });
-                return Object.assign(Object.fromEntries(properties.map(([name, part]) => [name, inner(part)])), ...parts);
+                return merged([Object.fromEntries(properties.map(([name, part]) => [name, inner(part)])), ...parts]);
             }
             case 'array': return arrayExample(schema, inner);
             case 'string': return stringExample(Object.assign({}, schema, ...others), variant);
             case 'integer':
             case 'number': return numberExample(Object.assign({}, schema, ...others), type === 'integer', variant);
             case 'boolean': return variant > 0;
-            default: return parts.length > 1 ? Object.assign({}, ...parts) : parts.length === 1 ? parts[0] : null;
+            default: return parts.length > 1 ? merged(parts) : parts.length === 1 ? parts[0] : null;
         }
     };
     return make(root, [], 0);
+}
+
+/** @param {any[]} objects a later one overrides the earlier ones, except with the null of a property that it only requires */
+function merged(objects) {
+    const all = new Map();
+    for (const [name, value] of objects.flatMap((each) => Object.entries(each ?? {}))) all.set(name, value ?? all.get(name) ?? value);
+    return Object.fromEntries(all);
 }
 
 /**

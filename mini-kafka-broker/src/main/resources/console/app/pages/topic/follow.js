@@ -35,7 +35,9 @@ export class Follower {
         this.path = path;
         this.table = table;
         this.gaps = gaps;
-        this.#position = Promise.resolve(seen ? positionAfter(seen, table) : { id: '' });
+        const position = seen ? positionAfter(seen, table) : { id: '' };
+        if (seen && position.id === '') gaps.beganLate();
+        this.#position = Promise.resolve(position);
         this.#rows = table.count();
         if (seen?.progress) gaps.untested(untestedText(seen.progress));
     }

@@ -41,6 +41,7 @@ export function gapNotes(topic) {
         removed: (rows) => note('removed', `Deleted since it was read, and no longer shown: ${counted(removedRows += rows, 'record')}.`),
         /** @param {string} text of `untestedText` */
         untested: (text) => note('untested', text && `The filter has left out records.${text}`),
+        beganLate: () => note('late', 'Records from before following began may be missing, because the topic has so many partitions.'),
         replacedTopic: () => note('linked', 'The linked record has been deleted with its topic. This is a new topic with the same name.'),
         /** @param {number[]} partitions */
         unreadable: (partitions) => note('unreadable', partitions.length > 0 ? `Records are missing, because ${unreadableText(topic, partitions)}.` : ''),

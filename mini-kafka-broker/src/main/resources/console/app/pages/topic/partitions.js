@@ -6,7 +6,7 @@ import { formDialog } from '../../components/form-dialog.js';
 import { notify } from '../../components/notices.js';
 import { panel } from '../../components/panel.js';
 import { table } from '../../components/table.js';
-import { deletionOf, describeTopic, isInternal, lossesIn } from '../../components/topics.js';
+import { BY_OFFSETS, deletionOf, describeTopic, isInternal, lossesIn } from '../../components/topics.js';
 import { fill, h } from '../../dom.js';
 import { bytes, count } from '../../format.js';
 import { offer } from '../../permissions.js';
@@ -57,7 +57,7 @@ export function partitionsTab({ root, topic, signal }) {
         actions: !isInternal(topic) && offer(h('button', {
             type: 'button', id: 'add-partitions', onclick: () => addPartitionsDialog(topic, total),
         }, 'Add partitions'), 'ALTER', 'topic', topic),
-    }, content);
+    }, content, h('p', { class: 'note' }, BY_OFFSETS));
     fill(root, h('div', { class: 'page' }, all.root, placementPanel(topic, signal)));
     onSamples(signal, (s) => {
         all.works();

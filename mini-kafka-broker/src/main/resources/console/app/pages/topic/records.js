@@ -143,7 +143,8 @@ export function recordsTab({ root, topic, partitions, isMirrored, query, signal 
         if (rows === 0) return;
         missing.removed(rows);
         followed?.follower.lost(rows);
-        if (!isFollowing()) setText(status, `${counted(records.count(), 'record')} shown.`);
+        // The rest of the status says what a search has left out.
+        if (!isFollowing()) setText(status, `${status.textContent.replace(/ \d+ records? shown\.$/, '')} ${counted(records.count(), 'record')} shown.`);
     }
 
     /**

@@ -154,7 +154,7 @@ final class ApplyLossTest extends CliTestBase {
 
         assertThat(ran.out())
                 .contains(
-                        "! the topic has up to 2 records, and all of them expire within 7d; at least 1 of its offsets is that old already\n",
+                        "! the topic has up to 2 records, and each expires at an age of 7d; at least 1 of its offsets is that old already\n",
                         "! queue mailers has 2 unfinished jobs in it\n");
         assertThat(ran.status()).isEqualTo(ExitCode.USAGE);
     }

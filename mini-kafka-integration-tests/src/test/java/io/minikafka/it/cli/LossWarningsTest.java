@@ -63,7 +63,7 @@ final class LossWarningsTest extends CliTestBase {
 
         assertThat(effects("{'topics':[{'name':'backfilled','set':{'retention.ms':'1h'}}]}"))
                 .contains(
-                        "the topic has up to 10 records, and all of them expire within 1h; some may be that old already");
+                        "the topic has up to 10 records, and each expires at an age of 1h; some may be that old already");
     }
 
     @Test
@@ -115,7 +115,7 @@ final class LossWarningsTest extends CliTestBase {
         Ran ran = run("configs", "set", "--broker", "log.retention.ms=1h", "--dry-run");
 
         assertThat(ran.err())
-                .contains("topic inheriting: the topic has up to 2 records, and all of them expire within 1h")
+                .contains("topic inheriting: the topic has up to 2 records, and each expires at an age of 1h")
                 .doesNotContain("topic own");
     }
 

@@ -63,6 +63,8 @@ final class ConsoleSchemaAdviceTest extends ConsoleTestBase {
                 "'type':'array','items':{'type':'string'},'minItems':2,'uniqueItems':true",
                 "'type':'array','items':[{'type':'string'},{'type':'boolean'}],'minItems':2",
                 "'type':'object','required':['a'],'additionalProperties':{'type':'integer'}",
+                "'allOf':[{'properties':{'a':{'type':'string'}}},{'type':'object','required':['a']}]",
+                "'properties':{'a':{'type':'string'}},'oneOf':[{'type':'object','required':['a']}]",
                 "'type':'object','properties':{'never':false}"));
         for (String type : List.of("integer", "number")) {
             for (String step : List.of("", ",'multipleOf':2")) {

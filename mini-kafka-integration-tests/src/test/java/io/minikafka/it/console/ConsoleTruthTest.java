@@ -93,6 +93,61 @@ final class ConsoleTruthTest extends ConsoleTestBase {
         assertThat(browser.textsOf("td.value")).isEmpty();
     }
 
+    @Test
+    void aSearchStillSaysWhatItCouldNotTestAfterItsMatchesAreDeleted() {
+        rpc.createWith("thinned", List.of("{\"a\":2}", "{\"a\":3}", TOO_DEEP));
+        open("topics/thinned?where=value.a%20%3E%201");
+        browser.awaitText(STATUS, "2 found. 1 could not be tested");
+
+        deleteBefore("thinned", 1);
+        browser.awaitText(STATUS, "1 record shown");
+        deleteBefore("thinned", 2);
+        browser.awaitText(STATUS, "0 records shown");
+
+        assertThat(browser.textOf(STATUS)).contains("1 could not be tested").doesNotContain("1 record shown");
+    }
+
+    @Test
+    void followingSaysSoIfItCannotBeginWhereThePageEnds() {
+        open("topics");
+
+        assertThat((String) browser.script("""
+            return Promise.all([import('./app/pages/topic/follow.js'), import('./app/pages/topic/gaps.js')]).then(([follow, gaps]) => {
+                const notes = gaps.gapNotes('wide');
+                const ends = new Map(Array.from({ length: 600 }, (_, partition) => [partition, 1e9]));
+                new follow.Follower('', { all: () => [], remove: () => 0, count: () => 0 }, notes, { topicId: 'id', ends });
+                return notes.root.textContent;
+            });""")).contains("may be missing");
+    }
+
+    /** A producer that commits every moment nearly always has an open transaction. Brokers of the previous release report only the limit. */
+    @Test
+    void aQueueWithWorkersWaitsForATransactionOnlyIfItsLeaderSaysSo() {
+        open("queues");
+
+        assertThat(browser.script("""
+            return import('./app/components/queues.js').then(({ queueBadge }) => [
+                ['stable', { waitingTransaction: 5, limits: [] }],
+                ['stable', { ready: 5, limits: [{ setting: 'share.isolation.level', offset: 7 }] }],
+                ['empty', { waitingTransaction: 5, limits: [] }],
+            ].map(([state, counts]) => {
+                const badge = document.createElement('span');
+                queueBadge(badge, { state, partitions: [{ ready: 0, deadLetterError: null, ...counts }] });
+                return badge.textContent;
+            }));"""))
+                .isEqualTo(List.of("stable", "waits for a transaction", "waits for a transaction"));
+    }
+
+    @Test
+    void tablesSayThatTheyCountRecordsByOffsets() {
+        rpc.createTopic("counted", 1);
+
+        for (String page : List.of("overview", "topics", "topics/counted/partitions")) {
+            open(page);
+            browser.awaitText("#main", "Records are counted by offsets");
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"", "x"})
     void followingKeepsThePageAndBeginsWhereItEnds(String search) {

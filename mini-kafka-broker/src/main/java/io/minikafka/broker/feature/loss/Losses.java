@@ -151,7 +151,7 @@ final class Losses {
         String some = old == 0
                 ? "some may be"
                 : "at least " + Counts.of(old) + " of its offsets " + (old == 1 ? "is" : "are");
-        return ", and all of them expire within " + withUnit + "; " + some + " that old already";
+        return ", and each expires at an age of " + withUnit + "; " + some + " that old already";
     }
 
     private OptionalLong recordsBefore(List<TopicPartition> partitions, ToLongFunction<TopicPartition> newStart) {
