@@ -333,12 +333,12 @@ final class ClusterStart {
         return new ClusterTransactions(leaders(), mode.newPeers());
     }
 
-    /** See {@link FeatureContext#newPeers}. On any thread. */
+    /** See {@link FeatureContext.Lifecycle#newPeers}. On any thread. */
     Peers newPeers() {
         return mode.newPeers();
     }
 
-    /** See {@link FeatureContext#newBulkPeers}. On any thread, after {@link #forwarding}. */
+    /** See {@link FeatureContext.Lifecycle#newBulkPeers}. On any thread, after {@link #forwarding}. */
     Peers newBulkPeers() {
         return mode.newPeers(forwarder.loop());
     }
