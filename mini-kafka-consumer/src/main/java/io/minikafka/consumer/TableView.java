@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * unreadable record, if the topic is deleted, or if records are deleted before it has read them.
  *
  * <p>Threads: any thread may call the methods. The table reads, runs the callbacks and completes its futures on a daemon thread of
- * its own. Code that runs there must not wait for one of these futures.
+ * its own. Code that waits there for one of these futures gets an {@code IllegalStateException}.
  */
 @NullMarked
 public final class TableView<K, V> implements AutoCloseable {
@@ -57,11 +57,10 @@ public final class TableView<K, V> implements AutoCloseable {
     /** Shared by the refreshes that the reader has not begun; null without any. */
     private final AtomicReference<@Nullable CompletableFuture<@Nullable Void>> requested = new AtomicReference<>();
 
-    private final CompletableFuture<@Nullable Void> loaded = new CompletableFuture<>();
-    private final CompletableFuture<@Nullable Void> stopped = new CompletableFuture<>();
+    private final CompletableFuture<@Nullable Void> loaded;
+    private final CompletableFuture<@Nullable Void> stopped;
     private volatile boolean isClosing;
-    private @Nullable CompletableFuture<@Nullable Void> catchingUp =
-            loaded; // of the reader; the refresh that it has begun
+    private @Nullable CompletableFuture<@Nullable Void> catchingUp; // of the reader; the refresh that it has begun
     private boolean isDue = true; // of the reader; whether to ask the brokers at once
     private long askedNanos; // of the reader
     private int timesMissing; // of the reader
@@ -71,6 +70,9 @@ public final class TableView<K, V> implements AutoCloseable {
         this.consumer = consumer;
         this.topic = topic;
         this.reader = new Thread(this::run, "mini-kafka-table-" + topic);
+        this.loaded = new TableFuture<>(reader, topic);
+        this.stopped = new TableFuture<>(reader, topic);
+        this.catchingUp = loaded;
     }
 
     /**
@@ -100,7 +102,7 @@ public final class TableView<K, V> implements AutoCloseable {
      * seen them. It waits for open transactions and outages to end, and fails if the table stops.
      */
     public CompletableFuture<@Nullable Void> refresh() {
-        CompletableFuture<@Nullable Void> own = new CompletableFuture<>();
+        CompletableFuture<@Nullable Void> own = new TableFuture<>(reader, topic);
         CompletableFuture<@Nullable Void> shared = requested.compareAndExchange(null, own);
         if (shared != null) {
             return shared.copy();

@@ -10,6 +10,7 @@ import io.minikafka.admin.NewTopic;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.consumer.ConsumerRecord;
 import io.minikafka.consumer.MiniKafkaConsumer;
+import io.minikafka.doubles.JavaProcess;
 import io.minikafka.doubles.RawClient;
 import io.minikafka.doubles.StablePort;
 import io.minikafka.examples.ProducerExample;
@@ -103,6 +104,57 @@ final class GuidesTest {
                         .hasSize(3);
             }
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {JAVA_CLIENTS, "docs/guides/queues.md"})
+    void eachListenerHasItsDeserializers(String guide) throws IOException {
+        assertThat(Papers.blocks(guide, "java"))
+                .filteredOn(block -> block.contains("Listener.<"))
+                .isNotEmpty()
+                .allMatch(block -> block.contains(".deserializers("));
+    }
+
+    @Test
+    @Tag("process")
+    void theExactlyOnceListenerRunsAsItIsShown() throws Exception {
+        String[] importsAndCode = Papers.blocks(JAVA_CLIENTS + "#Process records exactly once", "java")
+                .getFirst()
+                .split("\n\n", 2);
+        Path source =
+                Files.writeString(folder.resolve("Biller.java"), """
+                import io.minikafka.common.serialization.*;
+                import io.minikafka.consumer.listener.Listener;
+                import io.minikafka.producer.ProducerRecord;
+                %s
+
+                void main(String[] args) throws Exception {
+                    var properties = Map.of("bootstrap.servers", args[0], "group.id", "billing");
+                    %s
+                }
+                """.formatted(importsAndCode[0], importsAndCode[1]));
+        Path errors = folder.resolve("errors");
+        List<String> bills = new ArrayList<>();
+        try (ServedBroker broker = ServedBroker.start(folder.resolve("data"));
+                MiniKafkaAdmin admin = new MiniKafkaAdmin(Map.of("bootstrap.servers", broker.bootstrapServers()))) {
+            String address = broker.bootstrapServers();
+            ProducerExample.main(new String[] {address});
+            admin.createTopic(new NewTopic("bills", 1)).join();
+            var words = List.of("-Xmx256m", "-cp", System.getProperty("java.class.path"), source.toString(), address);
+
+            try (JavaProcess biller = JavaProcess.start(words, errors, _ -> {});
+                    var reader = new Clients(address).consumer("isolation.level", "read_committed")) {
+                reader.assign(List.of(new TopicPartition("bills", 0)));
+                reader.seekToBeginning(reader.assignment());
+                while (bills.size() < 3 && biller.isAlive()) {
+                    reader.poll(Duration.ofSeconds(1)).forEach(bill -> bills.add(bill.key() + ": " + bill.value()));
+                }
+            }
+        }
+
+        assertThat(bills)
+                .as("errors: %s", Files.readString(errors))
+                .containsExactly("ann: 3.50 for one coffee", "bob: 3.50 for one coffee", "ann: 3.50 for one coffee");
     }
 
     @Test

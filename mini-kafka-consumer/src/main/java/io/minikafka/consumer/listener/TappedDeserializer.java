@@ -75,7 +75,8 @@ final class TappedDeserializer<T extends @Nullable Object> implements Deserializ
         String name = setting.name();
         String className = settings.text(setting);
         if (className.isEmpty()) {
-            throw new ConfigException(name + " is missing; allowed: the name of a class that is a Deserializer");
+            throw new ConfigException(name + " is missing; allowed: the name of a class that is a Deserializer,"
+                    + " or a call of the builder's deserializers(keys, values)");
         }
         Map<String, Object> properties = new HashMap<>(settings.originals());
         Deserializer<T> created =

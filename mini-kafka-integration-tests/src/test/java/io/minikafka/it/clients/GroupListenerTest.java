@@ -358,6 +358,6 @@ final class GroupListenerTest extends ListenerTestBase {
         Map<String, String> noKeys = settings();
         noKeys.remove("key.deserializer");
         assertThatThrownBy(() -> start(Listener.forGroup(noKeys, name)))
-                .hasMessageContaining("key.deserializer is missing");
+                .hasMessageContainingAll("key.deserializer is missing", "deserializers(keys, values)");
     }
 }

@@ -23,10 +23,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeoutException;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -219,6 +221,29 @@ final class TableViewTest extends RunningBroker {
             for (var future : List.of(listening, table.stopped(), table.refresh())) {
                 assertThatThrownBy(future::get).hasCause(failure);
             }
+        }
+    }
+
+    @Test
+    void aCallbackMayAskForARefreshButNotWaitForIt() throws Exception {
+        CompletableFuture<Void> refreshed = new CompletableFuture<>();
+        put(0, 1, "tea", "2");
+        try (var table = open(TEXT)) {
+            table.listen((key, value) -> {
+                        table.loaded().join(); // it is done
+                        var later = table.refresh().thenRun(() -> refreshed.complete(null));
+                        for (var future : List.of(table.refresh(), later, table.stopped())) {
+                            for (ThrowingCallable wait : List.<ThrowingCallable>of(
+                                    () -> future.get(1, SECONDS), future::get, future::join)) {
+                                assertThatThrownBy(wait)
+                                        .isInstanceOf(IllegalStateException.class)
+                                        .hasMessageContaining("the thread of the table of topic prices");
+                            }
+                        }
+                    })
+                    .get();
+
+            refreshed.get();
         }
     }
 
