@@ -40,7 +40,7 @@ public final class JsonSchemaDeserializer<T> extends SchemaDeserializer<T> {
     Reader reader(Registry registry, SchemaVersion written, Optional<Class<?>> type) {
         ObjectReader reader =
                 mapper.readerFor(type.orElse(Object.class)).with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
-        return payload ->
-                reader.readValue(payload.array(), payload.arrayOffset() + payload.position(), payload.remaining());
+        return payload -> JsonMappers.read(
+                reader, payload.array(), payload.arrayOffset() + payload.position(), payload.remaining());
     }
 }

@@ -8,6 +8,7 @@ import io.minikafka.common.config.Key;
 import io.minikafka.common.config.Settings;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.formats.JsonMappers;
 import io.minikafka.common.formats.SchemaId;
 import io.minikafka.common.formats.SchemaType;
 import io.minikafka.common.formats.WireFormat;
@@ -163,8 +164,7 @@ final class Registry implements AutoCloseable {
     static RuntimeException failure(String what, Throwable cause) {
         return cause instanceof BrokerException && ((BrokerException) cause).retriable()
                 ? (BrokerException) cause
-                : new SerializationException(
-                        what + ": " + (cause.getMessage() == null ? cause : cause.getMessage()), cause);
+                : new SerializationException(what + ": " + JsonMappers.reason(cause), cause);
     }
 
     /** Returns the cached value, or makes one without holding a lock. A cache that has grown too large starts again. */

@@ -85,10 +85,10 @@ public final class JsonDeserializer<T> implements Deserializer<T> {
             return null;
         }
         try {
-            return reader.readValue(data);
+            return JsonMappers.read(reader, data, 0, data.length);
         } catch (IOException e) {
             throw new SerializationException(
-                    data.length + " bytes of topic " + topic + " cannot be read as JSON: " + e.getMessage(), e);
+                    data.length + " bytes of topic " + topic + " cannot be read as JSON: " + JsonMappers.reason(e), e);
         }
     }
 }

@@ -9,10 +9,15 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.time.DayOfWeek;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
@@ -75,6 +80,47 @@ final class JsonRoundTripTest {
 
     record Refunded(int cents) implements Event {}
 
+    record Envelope<T>(@JsonProperty(required = true) T content) {}
+
+    record Untagged(
+            @JsonTypeInfo(use = JsonTypeInfo.Id.NONE) Paid paid) {}
+
+    @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
+    @JsonSubTypes(@JsonSubTypes.Type(value = Parcel.class, name = "parcel"))
+    sealed interface Shipment {}
+
+    record Parcel(int grams, String type) implements Shipment {}
+
+    @JsonFormat(shape = JsonFormat.Shape.NUMBER)
+    enum Position {
+        FIRST,
+        SECOND
+    }
+
+    enum Code {
+        OK,
+        GONE;
+
+        @JsonValue
+        int code() {
+            return this == OK ? 200 : 410;
+        }
+    }
+
+    enum Digit {
+        @JsonProperty("0")
+        ZERO
+    }
+
+    record Numbered(
+            @JsonFormat(shape = JsonFormat.Shape.NUMBER) Instant at,
+            @JsonFormat(shape = JsonFormat.Shape.NUMBER_INT) LocalDate day,
+            @JsonFormat(shape = JsonFormat.Shape.NUMBER) List<DayOfWeek> days,
+            Map<DayOfWeek, DayOfWeek> named,
+            Position position,
+            Code code,
+            Digit digit) {}
+
     record Options(Optional<Order> order, Optional<Event> event, List<Optional<ZonedDateTime>> times) {}
 
     record Counts(OptionalInt small, OptionalLong large, OptionalDouble share) {}
@@ -103,12 +149,26 @@ final class JsonRoundTripTest {
             OptionalInt maybe,
             LocalDate day,
             LocalDateTime time,
+            Instant at,
+            OffsetDateTime offset,
+            ZonedDateTime zoned,
+            Duration lasts,
+            DayOfWeek weekday,
             Event event) {}
 
     static Stream<Object> values() {
         return Stream.of(
                 new Order("a", 11),
                 new Paid(1),
+                new Parcel(20, "small"),
+                new Numbered(
+                        PARIS.toInstant(),
+                        PARIS.toLocalDate(),
+                        List.of(DayOfWeek.FRIDAY),
+                        Map.of(DayOfWeek.MONDAY, DayOfWeek.SUNDAY),
+                        Position.SECOND,
+                        Code.GONE,
+                        Digit.ZERO),
                 new Subscription(true, "partly"),
                 new Customer("Ann", true, "a@example.com"),
                 new Options(
@@ -152,6 +212,7 @@ final class JsonRoundTripTest {
         assertThat(read(Fields.class, "{}"))
                 .extracting(Fields::count, Fields::big, Fields::share, Fields::flag, Fields::maybe, Fields::day)
                 .containsExactly(0, null, 0.0, false, OptionalInt.empty(), null);
+        assertThatThrownBy(() -> read(Envelope.class, "{}")).hasMessageContaining("content");
     }
 
     @ParameterizedTest
@@ -176,6 +237,19 @@ final class JsonRoundTripTest {
             {'count':''}                           | `int`
             {'day':'2024-02-29T10:15:30'}          | 2024-02-29T10:15:30
             {'time':'2024-02-29T10:15:30Z'}        | 2024-02-29T10:15:30Z
+            {'at':1700000000000}                   | field at: 1700000000000
+            {'at':'1700000000000'}                 | field at: 1700000000000
+            {'offset':1700000000.5}                | field offset: 1700000000.5
+            {'zoned':1700000000}                   | field zoned: 1700000000
+            {'lasts':1500}                         | field lasts: 1500
+            {'day':20240229}                       | 20240229
+            {'weekday':1}                          | field weekday: 1
+            {'weekday':'1'}                        | field weekday: 1
+            {'list':[1,2.9]}                       | field list[1]:
+            {'event':{'type':'paid','cents':null}} | field event.cents:
+            {'event':{'type':'paid','type':'x'}}   | Duplicate field 'type'
+            {'share':NaN}                          | NaN
+            {'count':1                             | end-of-input
             {'count':1,'count':2}                  | count
             {'count':1}{'count':2}                 | Trailing token
             """)
@@ -185,8 +259,40 @@ final class JsonRoundTripTest {
         for (var deserializer : List.of(strict, strict.ignoringUnknownFields())) {
             assertThatThrownBy(() -> deserializer.deserialize("t", bytes(json)))
                     .isInstanceOf(SerializationException.class)
-                    .hasMessageContaining(named);
+                    .hasMessageContaining(named)
+                    .message()
+                    .hasLineCount(1)
+                    .doesNotContain("Feature", "CoercionConfig", "Source");
         }
+    }
+
+    @Test
+    void aTypeIsWrittenAlsoWhereJavaHasErasedIt() {
+        List<Event> events = List.of(new Paid(1), new Refunded(1));
+
+        assertThat(read(Event[].class, written(events))).containsExactlyElementsOf(events);
+        assertThat(written(Map.of("a", new Paid(1)))).isEqualTo("{'a':{'type':'paid','cents':1}}");
+        assertThat(written(new Envelope<>(new Paid(1)))).isEqualTo("{'content':{'type':'paid','cents':1}}");
+        assertThat(written(new Untagged(new Paid(1)))).isEqualTo("{'paid':{'cents':1}}");
+    }
+
+    @Test
+    void aFieldMayHaveTheNameOfTheTypeProperty() {
+        assertThat(read(Shipment.class, "{'type':'parcel','grams':20,'type':'small'}"))
+                .isEqualTo(new Parcel(20, "small"));
+        assertThatThrownBy(() -> read(Shipment.class, "{'type':'parcel','grams':20,'grams':30}"))
+                .hasMessageContaining("grams");
+    }
+
+    @Test
+    void anUntypedFractionIsADoubleUnlessThatLosesDigits() {
+        for (String kept : List.of("0.12345678901234567890123", "9007199254740993.5", "1e400")) {
+            assertThat(read(Object.class, "{'a':[" + kept + "]}"))
+                    .isEqualTo(Map.of("a", List.of(new BigDecimal(kept))));
+            assertThat((Object) read(Map.class, "{'a':" + kept + "}")).isEqualTo(Map.of("a", new BigDecimal(kept)));
+        }
+        assertThat(read(Object.class, "[1.10, 0.30000000000000004, 0.10000000000000001, 2.500000000000000000, 7]"))
+                .isEqualTo(List.of(1.1, 0.1 + 0.2, 0.1, 2.5, 7));
     }
 
     @Test

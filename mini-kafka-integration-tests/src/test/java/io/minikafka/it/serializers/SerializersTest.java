@@ -452,6 +452,10 @@ final class SerializersTest {
                 .isEqualTo(new Order("Ann", 3));
         assertThat(reading(new JsonSchemaDeserializer<>()).deserialize("json", written))
                 .isEqualTo(Map.of("name", "Ann", "count", 3));
+        assertThatThrownBy(
+                        () -> reading(new JsonSchemaDeserializer<>(int.class)).deserialize("json", written))
+                .message()
+                .hasLineCount(1);
         assertThatThrownBy(() -> writer.serialize("json", new Order("Ann", 0)))
                 .isInstanceOf(SerializationException.class)
                 .hasMessageContaining("/count");
