@@ -49,7 +49,7 @@ export function settingValue(name, text) {
 }
 
 /**
- * As {@link settingValue}, but a number with a unit that does not fit is an error. The broker's message would name no units.
+ * As {@link settingValue}, but a word, or a unit that does not fit, is an error. The broker's message would name no units.
  *
  * @param {string} name
  * @param {string} text
@@ -57,7 +57,7 @@ export function settingValue(name, text) {
 export function checkedValue(name, text) {
     const value = settingValue(name, text);
     const units = Object.keys(unitsOf(name));
-    if (units.length > 0 && /\d *[a-zA-Z]/.test(value)) {
+    if (units.length > 0 && /[a-zA-Z]/.test(value)) {
         throw new Error(`${name} is ${text}; allowed: a whole number, alone or with ${units.join(', ')}`);
     }
     return value;

@@ -34,7 +34,8 @@ export function accessPage({ root, signal, title }) {
     title('Access');
     /** @type {Acl[]} */
     let stored = [];
-    const allowedTo = (/** @type {string} */ name) => stored.filter((acl) => acl.permission === 'ALLOW' && acl.principal === `User:${name}`);
+    const aclsOf = (/** @type {string} */ name) => stored.filter((acl) => acl.principal === `User:${name}`);
+    const allowedTo = (/** @type {string} */ name) => aclsOf(name).filter((acl) => acl.permission === 'ALLOW');
     const refusals = refusalsTable(() => all.users, () => again());
     const users = table({
         caption: 'Users',
@@ -50,7 +51,7 @@ export function accessPage({ root, signal, title }) {
             },
             { title: 'Password since', text: (u) => time(u.passwordChangedMs).slice(0, 16), sort: (u) => u.passwordChangedMs },
             { title: 'Tokens', numeric: true, text: (u) => count(u.tokens.length), sort: (u) => u.tokens.length },
-            { title: '', create: (u) => userActions(() => all.users.find((each) => each.name === u.name) ?? u, allowedTo, () => again()) },
+            { title: '', create: (u) => userActions(() => all.users.find((each) => each.name === u.name) ?? u, aclsOf, () => again()) },
         ],
         key: (u) => u.name,
         empty: 'There are no users.',

@@ -26,7 +26,8 @@ import java.util.function.Supplier;
 final class ConditionParser {
     private static final int MAX_DEPTH = 32;
     private static final String OPERAND =
-            "key, value, headers, timestamp, offset, partition, has(), size(), a text in quotes, a number, true, false, null, now()";
+            "key, value, headers, timestamp, offset, partition, has(), size(), a text in quotes, a number, true, false, null, now()"
+                    + ". Write value.NAME for a field";
     private static final Map<String, IntPredicate> ORDERS =
             Map.of("<", sign -> sign < 0, "<=", sign -> sign <= 0, ">", sign -> sign > 0, ">=", sign -> sign >= 0);
 

@@ -99,7 +99,7 @@ final class Tokens {
 
     /** The error for the current token. */
     BrokerException wrong(String allowed) {
-        return wrong(start, token.isEmpty() ? "its end" : isText() ? "a text" : quoted(token), allowed);
+        return wrong(start, token.isEmpty() ? "nothing" : isText() ? "a text" : quoted(token), allowed);
     }
 
     BrokerException wrong(int at, String what, String allowed) {

@@ -27,7 +27,8 @@ export function who({ principal }) {
 export function what({ operation, type, pattern, name }) {
     const resource = type === 'CLUSTER' ? 'the cluster'
         : name === ANY && pattern === 'LITERAL' ? `every ${words(type)}`
-        : pattern === 'PREFIXED' ? `every ${words(type)} ${name}…`
+        : pattern === 'PREFIXED' ? `every ${words(type)} that begins with ${name}`
+        : name.includes(ANY) ? `the ${words(type)} named ${name}`
         : `${words(type)} ${name}`;
     if (operation === 'CREATE' && type === 'CLUSTER') return 'create topics in the cluster';
     return `${VERBS.get(operation) ?? words(operation)} ${resource}`;

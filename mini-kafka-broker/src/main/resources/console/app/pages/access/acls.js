@@ -4,7 +4,7 @@ import { formDialog } from '../../components/form-dialog.js';
 import { notify } from '../../components/notices.js';
 import { table } from '../../components/table.js';
 import { h, setText } from '../../dom.js';
-import { ANY, sentence, what, who, words } from './acl-text.js';
+import { ANY, sentence, what, who } from './acl-text.js';
 import { refuseLockout } from './lockout.js';
 import { rowButton } from './row-button.js';
 
@@ -30,7 +30,8 @@ export function aclsTable(empty, warningOf, done) {
             update: (cell, a) => {
                 const badge = /** @type {HTMLElement} */ (cell.firstElementChild);
                 const warning = warningOf(a);
-                setText(badge, warning ? `${words(a.permission)}: ${warning}` : a.permission === 'DENY' ? 'must not' : 'may');
+                const rule = a.permission === 'DENY' ? 'must not' : 'may';
+                setText(badge, warning ? `${rule} (${warning})` : rule);
                 badge.dataset.kind = warning ? 'warn' : a.permission === 'DENY' ? 'bad' : 'good';
             },
         },

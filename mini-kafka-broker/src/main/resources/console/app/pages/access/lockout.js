@@ -11,6 +11,7 @@ export async function refuseLockout(change) {
     /** @type {{risks: {kind: string, lockout: boolean, message: string}[], effects?: string[]}} */
     const { risks, effects = [] } = await call('checkAccessChange', change);
     const lockout = risks.find((risk) => risk.lockout);
+    if (lockout?.kind === 'ownUser') throw new Error(`This is not possible, because ${lockout.message}. Add another administrator first.`);
     if (lockout) {
         const remedy = lockout.kind === 'removedUser' ? 'Add the user first' : 'An administrator can make this change';
         throw new Error(`Nothing was changed, because ${lockout.message}. ${remedy}.`);

@@ -6,7 +6,7 @@ import { notify } from '../../components/notices.js';
 import { table } from '../../components/table.js';
 import { h, setText } from '../../dom.js';
 import { clock } from '../../format.js';
-import { sentence, what, who } from './acl-text.js';
+import { ANY, sentence, what, who, words } from './acl-text.js';
 import { keyOf } from './acls.js';
 import { grantsList } from './grants.js';
 import { refuseLockout } from './lockout.js';
@@ -33,7 +33,7 @@ export function refusalsTable(users, done) {
         { title: 'Last time', text: (r) => clock(r.timestampMs), sort: (r) => r.timestampMs },
         { title: 'Who', text: (r) => who(r.missing), sort: (r) => who(r.missing) },
         { title: 'From', text: (r) => r.host },
-        { title: 'Wanted to', wide: true, text: (r) => what(r.missing) + tried(r), sort: (r) => what(r.missing) },
+        { title: 'Wanted to', wide: true, text: (r) => wanted(r.missing) + tried(r), sort: (r) => wanted(r.missing) },
         {
             title: '', create: (r) => [
                 rowButton('Allow this', sentence(r.missing), () => allowDialog(latest.get(keyOf(r.missing)) ?? r, users(), done)),
@@ -78,6 +78,21 @@ export function refusalsTable(users, done) {
     };
 }
 
+/**
+ * In a request, `*` is a name like any other.
+ *
+ * @param {Acl} missing
+ */
+function wanted(missing) {
+    const text = what(missing);
+    return missing.name === ANY ? text.replace(`every ${words(missing.type)}`, `the ${words(missing.type)} named *`) : text;
+}
+
+/** @param {Acl} deny */
+function overrides(deny) {
+    return `the ACL “${sentence(deny)}” overrides all that allow. Remove that one first.`;
+}
+
 /** @param {Refusal} refusal */
 function tried({ methods }) {
     return methods ? ` (for ${methods.join(', ')})` : '';
@@ -96,9 +111,16 @@ function allowDialog({ missing: acl, host, groups = [] }, users, done) {
     grants.show(acl);
     /** @returns {Promise<{allowed: boolean, reason: string, acl?: Acl}>} */
     const explain = () => call('explainAccess', { principal, host, operation, type, name, groups });
+    const denied = h('p', { id: 'denied', class: 'hint', role: 'status', hidden: true });
+    explain().then((now) => {
+        if (now.allowed || !now.acl) return;
+        denied.hidden = false;
+        setText(denied, `This cannot be allowed, because ${overrides(now.acl)}`);
+    }, () => {}); // submitting asks again, and shows a failure
+    const wider = name === ANY ? [`The request named only the ${words(type)} *, but an ACL with this name applies to every ${words(type)}.`] : [];
     formDialog({
         title: 'Allow this',
-        fields: [h('p', {}, h('strong', {}, who(acl)), ` may ${what(acl)}, from everywhere.`), grants.root],
+        fields: [h('p', {}, h('strong', {}, who(acl)), ` may ${what(acl)}, from everywhere.`), denied, grants.root],
         submit: 'Allow',
         calls: () => ({ method: 'createAcls', params: { acls: [acl] } }),
         dangers: async () => {
@@ -106,12 +128,12 @@ function allowDialog({ missing: acl, host, groups = [] }, users, done) {
                 throw new Error(`Nothing was changed, because ${user.name} was removed or has a new password. Close this, and look at the list again.`);
             }
             await checkName(acl);
-            return refuseLockout({ createAcls: [acl] });
+            return [...wider, ...await refuseLockout({ createAcls: [acl] })];
         },
         run: async ({ method, params }) => {
             const before = await explain();
             if (!before.allowed && before.acl) {
-                throw new Error(`Nothing was changed, because the ACL “${sentence(before.acl)}” overrides all that allow. Remove that one first.`);
+                throw new Error(`Nothing was changed, because ${overrides(before.acl)}`);
             }
             await call(method, params);
             done();

@@ -23,15 +23,15 @@ import { showSecret } from './secret.js';
 
 /**
  * @param {() => User} user as it is now
- * @param {(name: string) => Acl[]} allowedTo the ACLs that allow a name something
+ * @param {(name: string) => Acl[]} aclsOf the ACLs that name a user
  * @param {() => void} done
  */
-export function userActions(user, allowedTo, done) {
+export function userActions(user, aclsOf, done) {
     const { name } = user();
     return h('span', { class: 'row-actions' },
         rowButton('New password', name, () => passwordDialog(name, done)),
         rowButton('New token', name, () => tokenDialog(user(), done)),
-        rowButton('Remove', `user ${name}`, () => removeDialog(user(), allowedTo(name), done)));
+        rowButton('Remove', `user ${name}`, () => removeDialog(user(), aclsOf(name), done)));
 }
 
 /** @param {() => void} done */
@@ -129,10 +129,12 @@ function revokeDialog({ id, user }, done) {
 
 /**
  * @param {User} user
- * @param {Acl[]} acls those that allow the user something
+ * @param {Acl[]} own those that name the user
  * @param {() => void} done
  */
-function removeDialog({ name, tokens, passwordChangedMs }, acls, done) {
+function removeDialog({ name, tokens, passwordChangedMs }, own, done) {
+    const acls = own.filter((acl) => acl.permission === 'ALLOW');
+    const denied = own.filter((acl) => acl.permission === 'DENY').map((acl) => `The ACL “${sentence(acl)}” stays.`);
     const keep = h('input', { type: 'checkbox', name: 'keepAcls' });
     const leaving = () => keep.checked ? [] : acls;
     const check = () => refuseLockout({ deleteUsers: [name], deleteAcls: leaving() });
@@ -146,7 +148,7 @@ function removeDialog({ name, tokens, passwordChangedMs }, acls, done) {
             `This removes the password and ${counted(tokens.length, 'token')} of ${name}, whose clients lose their access.`,
             acls.length > 0 && h('label', { class: 'check' }, keep, 'Keep the ACLs, for a login with a certificate or an identity provider'),
         ],
-        dangers: async () => [...leaving().map((acl) => `The ACL “${sentence(acl)}” is removed.`), ...await risks()],
+        dangers: async () => [...leaving().map((acl) => `The ACL “${sentence(acl)}” is removed.`), ...denied, ...await risks()],
         name,
         submit: 'Remove the user',
         call: { method: 'deleteUser', params: { name, get keepAcls() { return keep.checked; }, shown: { passwordChangedMs, acls } } },

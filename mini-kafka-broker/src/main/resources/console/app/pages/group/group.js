@@ -76,9 +76,7 @@ export function groupPage({ root, path, signal, title }) {
     const offsets = h('div', {});
     const ownersPanel = panel('Who owns what', { calls: () => describe }, owners.root);
 
-    fill(root,
-        h('p', { class: 'crumbs' }, h('a', { href: '#/groups' }, 'Groups')),
-        heading([name, ' ', badge, ' ', pace], actions),
+    const details = h('div', { class: 'page' },
         h('div', { class: 'figures' }, members.root, lag.root, oldest.root, epoch.root),
         verdict.root,
         streams.root,
@@ -88,13 +86,20 @@ export function groupPage({ root, path, signal, title }) {
             panel('Rebalances', { calls: () => describe }, history.root).root),
         panel('Partitions', { calls: () => describe }, offsets).root,
         throughputPanel({ groupId }, signal));
+    const missing = h('p', { id: 'no-group', class: 'note', hidden: true }, 'Check the name. A group appears when a consumer joins it or commits an offset.');
+
+    fill(root,
+        h('p', { class: 'crumbs' }, h('a', { href: '#/groups' }, 'Groups')),
+        heading([name, ' ', badge, ' ', pace], actions),
+        missing,
+        details);
 
     const again = poll(async () => {
         const now = await callForOne(describe.method, describe.params, 'groups', signal);
         ownersPanel.works();
         group = now;
         show(now);
-    }, { everyMs: 1000, signal, onError: (error) => (group?.streams ? streams : ownersPanel).fail(error) });
+    }, { everyMs: 1000, signal, onError: fail });
 
     onSamples(signal, (s) => {
         if (s.queues.some((q) => q.groupId === groupId)) location.replace(link(['queues', groupId]));
@@ -105,6 +110,12 @@ export function groupPage({ root, path, signal, title }) {
         if (group) tellDialog = resetDialog(group, reload, skipped);
     }
 
+    /** @param {Error} error */
+    function fail(error) {
+        details.hidden = false;
+        (group?.streams ? streams : ownersPanel).fail(error);
+    }
+
     function reload() {
         again();
         refresh();
@@ -113,7 +124,8 @@ export function groupPage({ root, path, signal, title }) {
     /** @param {import('../../samples.js').Group} g */
     function show(g) {
         names = memberNames(g.members);
-        actions.hidden = g.state === 'dead';
+        actions.hidden = details.hidden = g.state === 'dead';
+        missing.hidden = !details.hidden;
         stateBadge(badge, g);
         setText(members.value, count(g.members.length));
         setText(members.note, g.members.length === 0 ? 'nobody is there' : g.assignor === null ? 'no assignor yet' : `assignor ${g.assignor}${['classic', 'streams'].includes(g.type) ? `, ${g.type} protocol` : ''}`);
@@ -124,7 +136,7 @@ export function groupPage({ root, path, signal, title }) {
         setText(epoch.value, count(g.epoch));
         setText(epoch.note, 'goes up with each change');
         verdictBadge(pace, g.verdict);
-        verdict.update(g.verdict);
+        verdict.update(g);
         tellDialog(g.members.length);
         streams.update(g, names);
         ownersPanel.root.hidden = !!g.streams; // its tasks show the assignment

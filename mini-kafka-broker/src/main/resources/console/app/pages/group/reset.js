@@ -12,6 +12,9 @@ import { count, counted } from '../../format.js';
 
 /** @typedef {{topic: string, partition: number, offset: number}} Skipped a record that the group is to skip */
 
+const POLICY_VIOLATION = 44;
+const LOOK_AGAIN = 'Close this dialog, and look at its verdict again.';
+
 /**
  * Moves what a group has committed, in two steps: the broker tells where offsets would go, and only what it told is done. The
  * second call names the old and the new offsets, so it can be repeated, and fails if the group has moved meanwhile.
@@ -53,8 +56,7 @@ export function resetDialog(group, done, skipped) {
     let changes = 0;
     let members = -1;
     const aboutMembers = h('p', { class: 'hint' });
-    const aboutSkip = skipped && h('p', {}, `The group will never process the record at offset ${skipped.offset} of ${skipped.topic}-${skipped.partition}. `
-        + 'Its other partitions keep their offsets.');
+    const aboutSkip = skipped && skipText(skipped, committedIn(group, skipped));
 
     const fields = h('div', { class: 'stack', oninput: outdated },
         aboutSkip,
@@ -93,12 +95,11 @@ export function resetDialog(group, done, skipped) {
 
     /** @param {{topic: string, partition: number, oldOffset: number}} now */
     function requireUnmoved(now) {
-        const before = group.partitions.find((p) => p.topic === now.topic && p.partition === now.partition)?.committedOffset ?? -1;
+        const before = committedIn(group, now);
         aboutSkip.hidden = now.oldOffset !== before;
         if (!aboutSkip.hidden) return;
         const [from, until] = [before, now.oldOffset].map((offset) => offset < 0 ? 'none' : count(offset));
-        throw new Error(`The group has moved from offset ${from} to ${until} in ${now.topic}-${now.partition}, so nothing is skipped. `
-            + 'Close this dialog, and look at its verdict again.');
+        throw new Error(`The group has moved from offset ${from} to ${until} in ${now.topic}-${now.partition}, so nothing is skipped. ${LOOK_AGAIN}`);
     }
 
     function showPartitions() {
@@ -164,12 +165,41 @@ export function resetDialog(group, done, skipped) {
 
     /** @param {import('../../api.js').Call} reset */
     async function applied({ method, params }) {
-        const { partitions } = await call(method, params);
+        const { partitions } = await call(method, params).catch((e) => {
+            if (!skipped || e.code !== POLICY_VIOLATION) throw e;
+            outdated();
+            aboutSkip.hidden = true;
+            throw new Error(`The group is no longer at this record, so nothing is skipped: ${e.message}. ${LOOK_AGAIN}`);
+        });
         done();
         if (params === planned?.params) preview.update(partitions);
         throwFirstError(partitions);
         notify(`${counted(partitions.length, 'offset')} of ${groupName(group.groupId)} ${partitions.length === 1 ? 'is' : 'are'} reset.`);
     }
+}
+
+/**
+ * @param {import('../../samples.js').Group} group
+ * @param {{topic: string, partition: number}} place
+ */
+export function committedIn(group, { topic, partition }) {
+    return group.partitions.find((p) => p.topic === topic && p.partition === partition)?.committedOffset ?? -1;
+}
+
+/**
+ * The verdict names the first record that every consumer receives, which need not be the one that fails.
+ *
+ * @param {Skipped} skipped
+ * @param {number} committed
+ */
+function skipText({ topic, partition, offset }, committed) {
+    return h('div', { class: 'stack' },
+        h('p', {}, `The group will never process the record at offset ${offset} of ${topic}-${partition}. Its other partitions keep their offsets.`),
+        committed < offset && h('p', {}, h('strong', {}, `The group is at offset ${committed}, before this record.`),
+            ' A read_uncommitted consumer can be stuck at an aborted record in between. '
+            + `In that case, keep this record: use Reset offsets to move the partition to offset ${offset}.`),
+        h('p', { class: 'hint' }, 'If the consumer’s log names a later record, do not skip this one. Run the consumer with max.poll.records=1 '
+            + 'until the group stops at that record. Reset offsets can also pass it, but drops the unread records before it.'));
 }
 
 /** @param {number} n */

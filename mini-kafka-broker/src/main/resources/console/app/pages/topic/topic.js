@@ -29,6 +29,8 @@ import { settingsTab } from './settings.js';
  *   signal: AbortSignal}} Tab a mirrored topic is read-only
  */
 
+const UNKNOWN_TOPIC = 3;
+
 /** @type {Record<string, {text: string, show: (tab: Tab) => void, isOffered?: (topic: string) => Promise<boolean>}>} */
 const TABS = {
     records: { text: 'Records', show: recordsTab, isOffered: (topic) => may('READ', 'topic', topic) },
@@ -50,6 +52,7 @@ export async function topicPage({ root, path, query, signal, title }) {
     try {
         const tab = path[1] ?? (await may('READ', 'topic', topic) ? 'records' : 'partitions');
         const { topics: [found] } = await call('metadata', { topics: [topic] }, signal);
+        if (found.error?.code === UNKNOWN_TOPIC) throw new Error(`${found.error.message}. Check the name, or create it on the page Topics.`);
         if (found.error) throw new Error(found.error.message);
         const partitions = found.partitions.length;
         let { mirror } = found;

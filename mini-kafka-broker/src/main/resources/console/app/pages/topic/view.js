@@ -42,7 +42,8 @@ export function parseColumns(text, label = 'Columns', most = MOST_COLUMNS) {
         }
         at += text.slice(at).search(/\S|$/);
         if (path.length === 0 || (at < text.length && text[at] !== ',')) {
-            throw new Error(`${label} has "${text[at]}" at character ${at + 1}; allowed: paths such as value.items[0].name, between commas`);
+            const allowed = most === 1 ? 'one field, such as value.items[0].name' : 'paths such as value.items[0].name, between commas';
+            throw new Error(`${label} has "${text[at]}" at character ${at + 1}; allowed: ${allowed}`);
         }
         const title = text.slice(start, at).trim();
         const part = path.length > 1 ? WITH_FIELDS.find((name) => path[0] === name) : PARTS.find((name) => title === name);

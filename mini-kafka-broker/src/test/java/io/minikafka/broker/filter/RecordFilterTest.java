@@ -50,13 +50,13 @@ final class RecordFilterTest {
     private static final String WRONG = """
             value.total = 1 | "=" at column 13, after "value.total "; allowed: ==, !=
             total > 1 | "total" at column 1; allowed: key, value, headers
-            value.total > | its end at column 14
-            key == ann | "ann" at column 8, after "key == "; allowed: key, value, headers, timestamp, offset, partition, has(), size(), a text in quotes
+            value.total > | nothing at column 14
+            key == ann | "ann" at column 8, after "key == "; allowed: key, value, headers, timestamp, offset, partition, has(), size(), a text in quotes, a number, true, false, null, now(). Write value.NAME for a field
             key == "ann | a text without an end at column 8
             key == "a\\d" | an unknown escape at column 10
-            (key == 1 | its end at column 10, after "(key == 1"; allowed: )
+            (key == 1 | nothing at column 10, after "(key == 1"; allowed: )
             key == 1 and key == 2 | "and" at column 10
-            "failed" | its end at column 9
+            "failed" | nothing at column 9
             value.0 | "0" at column 7, after "value."; allowed: the name of a field
             value[-1] | "-1" at column 7
             key.matches("a") | the function "matches" at column 5, after "key."; allowed: contains

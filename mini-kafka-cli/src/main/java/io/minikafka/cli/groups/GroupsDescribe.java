@@ -74,10 +74,10 @@ public final class GroupsDescribe extends SessionCommand {
         if (!group.rebalances.isEmpty()) {
             printRebalances(RebalanceSteps.merged(group.rebalances));
         }
-        group.verdict.ifPresent(verdict -> printVerdict(group.groupId, verdict));
+        group.verdict.ifPresent(verdict -> printVerdict(group, verdict));
     }
 
-    private void printVerdict(String groupId, DescribeGroups.Verdict verdict) {
+    private void printVerdict(DescribeGroups.Group group, DescribeGroups.Verdict verdict) {
         if (!verdict.problems.isEmpty()) {
             TextTable table = new TextTable("PROBLEM", "PARTITION", ">FIRST UNREAD", "SINCE");
             verdict.problems.forEach(problem -> table.row(
@@ -89,8 +89,8 @@ public final class GroupsDescribe extends SessionCommand {
         }
         streams.out().line("verdict: " + SafeText.of(VerdictText.of(verdict)));
         verdict.advice.ifPresent(advice -> streams.out().line("  -> " + SafeText.of(advice)));
-        new RecordCommands(groupId, verdict, common)
-                .lines()
+        new RecordCommands(group.groupId, verdict, common)
+                .lines(group.partitions)
                 .forEach(line -> streams.out().line("     " + SafeText.of(line)));
     }
 

@@ -3,6 +3,7 @@ package io.minikafka.cli.groups;
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.failure.ShellWord;
 import io.minikafka.common.api.DescribeGroups;
+import io.minikafka.common.api.PartitionLag;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -24,7 +25,7 @@ public final class RecordCommands {
     }
 
     /** Each command has a line of its own, below a heading. */
-    List<String> lines() {
+    List<String> lines(List<PartitionLag> partitions) {
         List<String> lines = new ArrayList<>();
         if (!stuck.isEmpty()) {
             lines.add(stuck.size() == 1 ? "To see the record, run:" : "To see the first unread records, run:");
@@ -38,7 +39,14 @@ public final class RecordCommands {
                     stalls.size() == 1
                             ? "To skip that record, stop the consumers and run:"
                             : "To skip one of them, stop the consumers and run only its command:");
-            stalls.forEach(problem -> lines.add("  " + skip(problem)));
+            for (DescribeGroups.Problem problem : stalls) {
+                lines.add("  " + skip(problem));
+                partitions.stream()
+                        .filter(lag -> lag.partition.equals(problem.partition) && lag.committedOffset < problem.offset)
+                        .forEach(lag -> lines.add("    The group is at offset " + lag.committedOffset
+                                + ". If a read_uncommitted consumer is stuck at an aborted record, use --to "
+                                + problem.offset + ", which keeps the record at that offset."));
+            }
         }
         return lines;
     }

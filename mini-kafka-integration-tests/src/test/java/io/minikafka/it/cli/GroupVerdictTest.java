@@ -102,6 +102,8 @@ final class GroupVerdictTest {
 
             await().atMost(WAIT).until(() -> repeatCommit(broker, 1).equals("stalled"));
             assertThat(verdict(broker).at("/problems/0/offset").asLong()).isEqualTo(4);
+            assertThat(ask(broker, "groups describe billing"))
+                    .contains("--to 5", "The group is at offset 1.", "stuck at an aborted record, use --to 4");
         }
         try (Broker restarted = start()) {
             assertThat(verdict(restarted).get("code").asText()).isEqualTo("unknown");
@@ -214,7 +216,9 @@ final class GroupVerdictTest {
                 described =
                         run(Terminals.NONE, "groups describe -b " + TestBroker.addressOf(broker) + " -- " + groupId);
             }
-            assertThat(described).contains("at or after one of these offsets: orders-0:1, orders-1:1");
+            assertThat(described)
+                    .contains("at or after one of these offsets: orders-0:1, orders-1:1")
+                    .doesNotContain("aborted");
             assertThat(run(CliTestBase.PERSON, "groups list -b " + TestBroker.addressOf(broker)))
                     .containsPattern("LAG TIME +VERDICT\\n.*billing +empty +0 +3 .* stalled\\n");
             assertThat(ask(broker, "doctor")).contains("show and skip it, run: mini-kafka groups describe");

@@ -64,7 +64,7 @@ final class ConsoleAccessTest extends ConsoleTestBase {
                     {"type":"CLUSTER","name":"kafka-cluster","principal":"User:User:ann","operation":"ALL","permission":"DENY"}]}""").join();
             browser.open("http://" + TestBroker.addressOf(secure) + "/#/access");
             browser.awaitText("#acls", "User:User:ann");
-            browser.awaitText("#acls", "deny: matches no known user");
+            browser.awaitText("#acls", "must not (matches no known user)");
 
             browser.click("#acls button[aria-label='Remove: ANONYMOUS may alter the cluster']");
             browser.clickText("dialog", "Remove");
@@ -98,7 +98,7 @@ final class ConsoleAccessTest extends ConsoleTestBase {
             browser.open("http://" + TestBroker.addressOf(secure) + "/#/topics/orders-eu");
             browser.logIn("admin", PASSWORD);
             browser.clickText("nav.tabs", "Access");
-            browser.awaitText("#acls tbody", "read every topic orders…");
+            browser.awaitText("#acls tbody", "read every topic that begins with orders");
             assertThat(browser.textOf("#acls")).doesNotContain("payments");
             browser.clickText("#acls", "All ACLs");
 
@@ -112,7 +112,7 @@ final class ConsoleAccessTest extends ConsoleTestBase {
             assertThat(status(secure, bearer)).isEqualTo(401);
             changeQuotas(admin);
             removeUser("admin");
-            browser.awaitText("dialog .error", "Nothing was changed");
+            browser.awaitText("dialog .error", "Add another administrator first");
             browser.clickText("dialog", "Cancel");
             browser.awaitGone("dialog");
             try (RawHttp open = new RawHttp(secure.address())) {
@@ -223,7 +223,7 @@ final class ConsoleAccessTest extends ConsoleTestBase {
             browser.awaitText("#dangers", UserNames.groupMistake(group).orElseThrow());
         }
         browser.type("dialog [name=user]", "User:billing");
-        browser.awaitText("#effect", "billing must not read every topic orders-secret…");
+        browser.awaitText("#effect", "billing must not read every topic that begins with orders-secret");
         browser.click(SUBMIT);
         browser.awaitText("#acls", "orders-secret");
         browser.awaitGone("dialog");

@@ -36,7 +36,7 @@ final class ConsoleAclNamesTest extends ConsoleTestBase {
             }
             browser.open("http://" + TestBroker.addressOf(secure) + "/#/access");
 
-            browser.awaitText("#acls", "deny: matches no topic");
+            browser.awaitText("#acls", "must not (matches no topic)");
             browser.awaitText("#acls", "must not");
             browser.click("#acls button[aria-label='Remove: bob may describe the configs of topic orders']");
             browser.clickText("dialog", "Remove");
@@ -48,7 +48,7 @@ final class ConsoleAclNamesTest extends ConsoleTestBase {
                 allow(subject);
                 browser.awaitText("#acls", subject);
             }
-            browser.awaitText("#acls", "allow: only for a schema subject");
+            browser.awaitText("#acls", "may (only for a schema subject)");
             allow("a,b");
             browser.awaitText("dialog", "The name \"a,b\" can match no topic");
 

@@ -63,6 +63,7 @@ final class ConsoleCountsTest extends ConsoleTestBase {
         countBy("", "5 records");
         countBy("value.contry", "No record has value.contry");
         countBy("a, b", "By has 2 fields; allowed: at most 1");
+        countBy("value..x", "allowed: one field");
         countBy("value.country", "5 records with 3 values");
 
         assertThat(browser.download("#save-counts", folder))

@@ -118,8 +118,12 @@ final class ConsoleGrantsTest extends ConsoleTestBase {
     void aRemovedUserGetsNothingAndWhatStaysIsNamed() throws IOException {
         root.call("alterQuotas", "{changes:[{user:'ann',set:{producer_byte_rate:1000}}]}")
                 .result();
+        String deny = "[{principal:'User:ann',type:'TOPIC',name:'pay',operation:'READ',permission:'DENY'}]";
+        root.call("createAcls", "{acls:" + deny + "}").result();
+        browser.awaitText("#acls", "read topic pay");
         browser.click("button[aria-label='Remove: user ann']");
         browser.awaitText("#dangers", "quota of ann stays");
+        browser.awaitText("#dangers", "“ann must not read topic pay” stays");
         cancel();
 
         browser.click(ALLOW);
@@ -131,7 +135,7 @@ final class ConsoleGrantsTest extends ConsoleTestBase {
         browser.type("dialog [name=name]", "orders");
         assertRefusedInWords("ann was removed", "Add the user first");
 
-        assertThat(acls()).isEmpty();
+        assertThat(acls().findValuesAsText("permission")).containsExactly("DENY");
     }
 
     @Test
@@ -146,7 +150,28 @@ final class ConsoleGrantsTest extends ConsoleTestBase {
     }
 
     @Test
+    void aStarInARequestIsOnlyPartOfAName() throws IOException {
+        try (RawClient ann = connect("ann")) {
+            ann.call("offsetCommit", "{groupId:'bil*',partitions:[{topic:'orders',partition:0,offset:0}]}");
+            ann.call("offsetCommit", "{groupId:'*',partitions:[{topic:'orders',partition:0,offset:0}]}");
+        }
+
+        browser.awaitText("#refusals", "read the group named bil*");
+        browser.awaitText("#refusals", "read the group named *");
+        browser.click("button[aria-label='Allow this: ann may read every group']");
+        browser.find("dialog .grants");
+        browser.click(SUBMIT);
+
+        browser.awaitText("#dangers", "an ACL with this name applies to every group");
+        assertThat(acls()).isEmpty();
+    }
+
+    @Test
     void mistakesAreExplainedWithTheirRemedies() {
+        browser.click("button[aria-label='Remove: user admin']");
+        browser.awaitText("#dangers", "Add another administrator first");
+        cancel();
+
         browser.click("#add-quota");
         browser.type("dialog [name=producer_byte_rate]", "1MB");
         assertRefusedInWords("Enter a user, a client id or both");

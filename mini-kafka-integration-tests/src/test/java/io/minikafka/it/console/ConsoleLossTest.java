@@ -63,6 +63,9 @@ final class ConsoleLossTest extends ConsoleTestBase {
         browser.awaitText(
                 "dialog .error", "retention.ms is 1.5d; allowed: a whole number, alone or with d, h, m, s, ms");
         assertThat(browser.all("#dangers li")).isEmpty();
+
+        browser.type("dialog [name=value]", "soon" + Keys.ENTER);
+        browser.awaitText("dialog .error", "retention.ms is soon; allowed: a whole number, alone or with d, h");
     }
 
     @Test

@@ -155,8 +155,10 @@ final class ConsoleSessionTest {
         open(1, "access", "admin");
 
         browser.click("button[aria-label='Allow this: bob may describe topic secrets']");
+        browser.awaitText("#denied", "bob must not describe every topic that begins with secret");
+        browser.find("dialog .grants");
         browser.click(SUBMIT);
-        browser.awaitText("dialog .error", "bob must not describe every topic secret…");
+        browser.awaitText("dialog .error", "bob must not describe every topic that begins with secret");
         browser.click("dialog .close");
         browser.awaitGone("dialog");
         browser.click("button[aria-label='Allow this: bob may describe topic logs']");

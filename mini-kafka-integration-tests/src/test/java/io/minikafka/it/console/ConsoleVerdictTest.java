@@ -74,7 +74,7 @@ final class ConsoleVerdictTest {
             browser.awaitText("#notices", "1 offset of billing is reset");
             assertThat(rpc.committed("billing", "orders", 0)).isEqualTo(2);
             assertThat(rpc.committed("billing", "orders", 1)).isEqualTo(9);
-            browser.awaitGone("#verdict td button");
+            browser.awaitGone("#verdict button[aria-label$='of orders-0']");
 
             browser.click("#reset");
             browser.choose("dialog select[name=partition]", "1");
@@ -108,6 +108,48 @@ final class ConsoleVerdictTest {
             assertThat(browser.find("dialog").getText()).doesNotContain("1 member", "will never process");
             assertThat(browser.find("#apply-reset").isEnabled()).isFalse();
             assertThat(rpc.committed("billing", "orders", 0)).isEqualTo(committed);
+        }
+    }
+
+    @Test
+    void aSkipTellsOfAbortedRecordsAndKeepsTheOtherPartitions(@TempDir Path folder) throws Exception {
+        TestClock clock = TestClock.ticking();
+        try (Browser browser = CHROMIUM.openTab();
+                Broker broker = TestBroker.start(FileSystem.local(), clock, folder)) {
+            Rpc rpc = new Rpc(broker.address());
+            rpc.createTopic("orders", 2);
+            rpc.call("endTxn", "{" + rpc.produceInTransaction("till", "orders", "poison") + ",'committed':false}");
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> rpc.call("describeLogDirs", "{}").findParents("lastStableOffset").stream()
+                            .anyMatch(log -> log.get("topic").asText().equals("orders")
+                                    && log.get("lastStableOffset").asLong() == 2));
+            rpc.produce("orders", 0, "[{'value':'good'}]");
+            rpc.produce("orders", 1, "[{'value':'poison'},{'value':'a'},{'value':'b'}]");
+            Rpc.Member member = rpc.settle("billing", "orders", "worker").get(0);
+            rpc.commit(member, "orders", 0, 0);
+            rpc.commit(member, "orders", 1, 0);
+            passTimeUntil("stalled", clock, rpc);
+            rpc.heartbeat("billing", "worker", -1, "orders", "[]");
+            browser.open("http://" + TestBroker.addressOf(broker) + "/#/groups/billing");
+
+            browser.click("[aria-label='Skip this record: offset 2 of orders-0']");
+            browser.awaitText("dialog tr[data-key=orders-0]", "+3");
+            assertThat(browser.textOf("dialog"))
+                    .contains("stuck at an aborted record", "to offset 2", "max.poll.records=1");
+            browser.click("#apply-reset");
+            browser.awaitGone("dialog");
+            browser.awaitText("#verdict", "these partitions have not moved");
+            assertThat(browser.all("#verdict td button")).hasSize(1);
+
+            browser.click("[aria-label='Skip this record: offset 0 of orders-1']");
+            browser.awaitText("dialog tr[data-key=orders-1]", "+1");
+            assertThat(browser.textOf("dialog")).doesNotContain("aborted");
+            rpc.commit("billing", "orders", 1, 3);
+            browser.click("#apply-reset");
+            browser.awaitText("dialog .error", "no longer at this record");
+            assertThat(browser.find("#apply-reset").isEnabled()).isFalse();
+            assertThat(rpc.committed("billing", "orders", 1)).isEqualTo(3);
+            browser.awaitGone("#verdict td button");
         }
     }
 

@@ -102,12 +102,14 @@ final class ConsoleViewTest extends ConsoleTestBase {
     @Test
     void whatDoesNotExistOffersNoButtons() {
         open("topics/no-such-topic");
-        browser.awaitText(".error", "no-such-topic");
+        browser.awaitText(".error", "no-such-topic does not exist. Check the name");
         assertThat(browser.all("main button, main .tabs")).isEmpty();
 
         visit("groups/no-such-group");
         browser.awaitText("#group-state", "no such group");
-        assertThat(browser.all("#reset, #delete-group")).noneMatch(WebElement::isDisplayed);
+        assertThat(browser.all("#reset, #delete-group, main .figures, main .panel"))
+                .noneMatch(WebElement::isDisplayed);
+        browser.awaitText("#no-group", "Check the name");
     }
 
     @Test
