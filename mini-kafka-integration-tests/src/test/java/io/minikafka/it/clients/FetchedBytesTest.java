@@ -72,7 +72,7 @@ final class FetchedBytesTest extends RunningBroker {
 
     @Test
     void partitionsThatArePausedInTurnKeepTheirRecords() throws Exception {
-        fill(16, 1000, Integer::toString);
+        fill(16, 1000, Integer::toString, "batch.size", "16384"); // the buffer holds a batch of each partition
 
         try (var consumer = consumer(16, "prefetch.max.bytes", "8388608", "max.poll.records", "50")) {
             for (int read = 0; read < 16_000; ) {
