@@ -158,7 +158,7 @@ final class DefaultsBenchmark implements Benchmark {
                 figures.put(load.text + SHARE, load.ratio(figures.get(load.text), figures.get(load.text + TUNED)));
             }
         }
-        return figures;
+        return Collections.unmodifiableMap(figures);
     }
 
     /** Returns when the records are deleted, so that writing them does not slow down the next load. */
