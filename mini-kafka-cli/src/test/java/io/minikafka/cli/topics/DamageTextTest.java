@@ -15,6 +15,15 @@ final class DamageTextTest {
     }
 
     @Test
+    void missingOffsetsAreNoReasonToDeleteIntactRecords() {
+        DamagedOffsets gap = new DamagedOffsets(new TopicPartition("orders", 2), 20, 39, "missing", "20.log", false);
+
+        assertThat(DamageText.remedy(gap))
+                .contains("topics dismiss-loss orders ")
+                .doesNotContain("trim");
+    }
+
+    @Test
     void onlyTheBrokersOwnTopicsCannotBeTrimmed() {
         assertThat(remedyIn("__own")).contains("topics trim __own");
         assertThat(remedyIn("__consumer_offsets")).contains("accept-loss");
