@@ -34,6 +34,7 @@ have buildah || install buildah
 [ -x /usr/sbin/debootstrap ] || install debootstrap
 have curl || install curl
 have openssl || install openssl
+have rsync || install rsync
 have shellcheck || install shellcheck
 NODE_PATH=$(npm root --global)
 export NODE_PATH
