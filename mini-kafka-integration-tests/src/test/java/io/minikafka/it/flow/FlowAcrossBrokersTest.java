@@ -46,6 +46,7 @@ final class FlowAcrossBrokersTest {
                     }
                     JsonNode flow = asking.call("describeFlow", "");
                     long written = flow.at("/topics/0/writtenPerMinute").asLong();
+                    assertThat(written).isPositive(); // -1 until the rate is known
                     assertThat(flow.get("writers").findValuesAsText("name")).containsExactly("shop");
                     assertThat(flow.at("/writers/0/perMinute").asLong())
                             .isPositive()
