@@ -52,13 +52,22 @@ final class Logs {
                                     "read_uncommitted"))
                     .get("partitions");
             for (int i = 0; i < rest.size(); i++) {
-                take(answers.get(i), logs.get(rest.get(i)));
+                if (!isBeingCreated(rest.get(i), answers.get(i))) {
+                    take(answers.get(i), logs.get(rest.get(i)));
+                }
             }
             rest = rest.stream()
                     .filter(partition -> logs.get(partition).next < logs.get(partition).end)
                     .toList();
         }
         return logs;
+    }
+
+    /** The broker may list a dead-letter topic that it is still creating. Such a topic has no records yet. */
+    private static boolean isBeingCreated(Partition partition, JsonNode answer) {
+        return partition.topic.isForDeadLetters()
+                && partition.end == 0
+                && answer.at("/error/data/error").asText().equals("UNKNOWN_TOPIC_OR_PARTITION");
     }
 
     private static void take(JsonNode answer, Log log) {
