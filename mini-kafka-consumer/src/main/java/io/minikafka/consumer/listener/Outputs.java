@@ -61,7 +61,7 @@ final class Outputs<K extends @Nullable Object, V extends @Nullable Object, R> i
                     throw e;
                 }
                 LOG.warn("an output is serialized again after: {}", e.toString());
-                Thread.sleep(Commits.RETRY_BACKOFF.toMillis());
+                Thread.sleep(Commits.RETRY_BACKOFF.toMillis()); // on the handler's thread, which has no other work
             }
         }
     }

@@ -65,6 +65,7 @@ final class ExactlyOnceKillTest {
                     .deadLetters("dead")
                     .startExactlyOnce(output, record -> {
                         int number = Integer.parseInt(record.value());
+                        // Handlers of uneven speed finish out of order, and a kill finds some of them running.
                         Thread.sleep(random.nextInt(100) == 0 ? 100 : random.nextInt(10));
                         if (random.nextInt(30) == 0) {
                             throw new IOException("a failure to retry");

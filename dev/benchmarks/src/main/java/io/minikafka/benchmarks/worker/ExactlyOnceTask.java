@@ -111,7 +111,7 @@ final class ExactlyOnceTask {
 
     private static long awaitCommit(Admin admin, Parameters parameters, long before) throws Exception {
         for (long startNanos = System.nanoTime(); System.nanoTime() - startNanos < START_NANOS; ) {
-            Thread.sleep(SAMPLE_MS);
+            Thread.sleep(SAMPLE_MS); // asking more often would take processor time from the load
             long committed = admin
                     .listConsumerGroupOffsets(parameters.text("output"))
                     .partitionsToOffsetAndMetadata()
