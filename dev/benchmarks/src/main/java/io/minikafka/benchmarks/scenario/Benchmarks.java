@@ -61,6 +61,7 @@ public final class Benchmarks {
     public static List<Benchmark> all() {
         List<Benchmark> all = new ArrayList<>(SyncCostBenchmark.all());
         all.addAll(DefaultsBenchmark.all());
+        all.add(new CompressedSizeBenchmark());
         all.addAll(KafkaToolsBenchmark.all());
         all.addAll(EverydayBenchmark.all());
         all.addAll(WakeUpBenchmark.all());
