@@ -26,7 +26,7 @@ const ADVICE = new Map([
     ['MISSING_SOURCE_TOPICS', 'Create them, or correct the names in the application.'],
     ['INCORRECTLY_PARTITIONED_TOPICS', 'Do not add partitions to topics that have records, because keys would lose their state. '
         + 'If joined topics differ, repartition one in the application. If a topic has grown, '
-        + 'read "Growing a topic of a streams group" in docs/reference/limits.md before any reset.'],
+        + 'read "Continue after a topic has grown" in docs/guides/kafka-streams.md before any reset.'],
     ['MISSING_INTERNAL_TOPICS', 'The broker keeps trying to create them as the user of the application.'],
     ['SHUTDOWN_APPLICATION', 'The log of that member has the cause. Stop all instances before you start one again.'],
 ]);

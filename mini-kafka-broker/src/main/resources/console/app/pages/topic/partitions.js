@@ -121,7 +121,7 @@ function addPartitionsDialog(topic, now) {
             const objection = await call('checkLoss', { growTopic: topic }).then(({ growth }) => growth.objection, (e) => e.message);
             return [
                 `${topic} goes from ${has} to ${wanted} partitions, which cannot be undone`,
-                ...objection ? [`${objection}. Before you add them anyway, read "Growing a topic of a streams group" in docs/reference/limits.md`] : [],
+                ...objection ? [`${objection}. Before you add them anyway, read "Continue after a topic has grown" in docs/guides/kafka-streams.md`] : [],
             ];
         },
         run: async ({ method, params }) => {

@@ -185,6 +185,6 @@ final class StreamsStateLayoutTest extends StreamsTestBase {
         assertThat(confirm(thread).active()).isEmpty();
         assertThat(thread.last.status()).map(Status::code).containsExactly(Status.Code.INCORRECTLY_PARTITIONED_TOPICS);
         assertThat(thread.last.status().get(0).detail())
-                .contains(conflict, remedy, "Growing a topic of a streams group");
+                .contains(conflict, remedy, "Continue after a topic has grown");
     }
 }

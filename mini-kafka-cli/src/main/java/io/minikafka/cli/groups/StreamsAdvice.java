@@ -22,7 +22,7 @@ public final class StreamsAdvice {
                         + " --partitions N, or correct the names in the application";
             case "INCORRECTLY_PARTITIONED_TOPICS" ->
                 "do not add partitions to topics that have records, because keys would lose their state. If joined topics differ, repartition one in the"
-                        + " application. If a topic has grown, read \"Growing a topic of a streams group\" in docs/reference/limits.md before any reset";
+                        + " application. If a topic has grown, read \"Continue after a topic has grown\" in docs/guides/kafka-streams.md before any reset";
             case "MISSING_INTERNAL_TOPICS" ->
                 "the broker keeps trying to create them as the user of the application;"
                         + " mini-kafka acls explain USER create TOPIC shows whether that is allowed";

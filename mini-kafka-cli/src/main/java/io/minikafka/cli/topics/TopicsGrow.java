@@ -112,7 +112,7 @@ public final class TopicsGrow extends ClientCommand {
             throw new CliException(
                     ExitCode.FAILED,
                     growth.objection.get() + "; nothing was changed",
-                    "--force adds them anyway; first read \"Growing a topic of a streams group\" in docs/reference/limits.md");
+                    "--force adds them anyway; first read \"Continue after a topic has grown\" in docs/guides/kafka-streams.md");
         }
         return growth.unchecked.map(why -> "could not check whether a streams group uses " + topic + ": " + why);
     }

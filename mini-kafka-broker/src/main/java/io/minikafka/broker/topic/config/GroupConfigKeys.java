@@ -69,7 +69,7 @@ public final class GroupConfigKeys {
             "",
             Parser.anyNumberOf(new Parser<>(
                     "a topic with its number of partitions, such as orders:6", GroupConfigKeys::grownTopic)),
-            "Topics from which a streams group may build state although partitions were added to them. See limits.md for when that is safe");
+            "Topics from which a streams group may build state although partitions were added to them. See kafka-streams.md for when that is safe");
 
     private static final Key<Integer> SHARE_ASSIGNMENT_MS =
             new Key<>("share.assignment.interval.ms", "1000", NOT_NEGATIVE, AT_ONCE);

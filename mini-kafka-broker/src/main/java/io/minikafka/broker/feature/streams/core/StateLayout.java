@@ -25,7 +25,7 @@ public record StateLayout(Map<String, Entry> topics) {
     public static final StateLayout NONE = new StateLayout(Map.of());
 
     private static final String MANUAL =
-            "\"Growing a topic of a streams group\" in Mini Kafka's docs/reference/limits.md";
+            "\"Continue after a topic has grown\" in Mini Kafka's docs/guides/kafka-streams.md";
 
     /** A topic as it was when the tasks could last run. */
     public record Entry(String topicId, int partitions) {}
