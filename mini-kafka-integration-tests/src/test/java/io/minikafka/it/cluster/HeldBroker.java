@@ -18,6 +18,9 @@ final class HeldBroker {
     /** Begins the line that a broker prints at the step. The bytes of the entry follow, if there is one. */
     static final String HELD = "held at ";
 
+    /** Begins the line with the ids of the voters after the change, which a broker prints before it is held at an entry. */
+    static final String VOTERS = "held with voters ";
+
     /** The line of a broker that has won an election. */
     static final String ELECTED = "elected now";
 
@@ -63,6 +66,9 @@ final class HeldBroker {
                                     .getEntriesList().stream().filter(Held::isStep).findFirst().orElse(null)));
                     hook("RaftServerImpl.appendEntries.logComplete", details -> {
                         if (RECEIVED.get() != null) {
+                            var ids = RECEIVED.get().getConfigurationEntry().getPeersList().stream()
+                                    .map(peer -> peer.getId().toStringUtf8());
+                            System.err.println("held with voters " + String.join(" ", ids.toList()));
                             hold(RECEIVED.get().toByteArray());
                         }
                     });

@@ -85,22 +85,29 @@ final class KilledVoterChangeTest {
 
         launch(joint(3, 2), ALL);
         cluster.awaitReady(ALL);
-        Operator.ok(cluster, 1, "topics create orders --replication-factor 2");
-        assertThat(Operator.run(cluster, 1, "produce orders", "kept\n").status())
-                .isZero();
+        int[] two; // without broker 3, unless the controller has not heard from another voter lately
         try (RawClient client = cluster.process(1).connect()) {
+            client.call("createTopics", "{topics:[{name:'orders',replicas:[{brokers:[1,2]}]}]}")
+                    .result();
+            assertThat(Operator.run(cluster, 1, "produce orders", "kept\n").status())
+                    .isZero();
             client.send("removeBroker", "{brokerId:3}"); // the response may wait for the change
+            two = votersOfHeldEntry();
             killWhenWritten(ALL);
         }
         runForAWhile(someOf(ALL));
         launch(last(2), ALL);
-        killWhenWritten(1, 2);
-        runForAWhile(someOf(1, 2)); // broker 3 would join again once it is removed
-        launch(joint(2, 1), 1, 2);
-        killWhenWritten(1, 2);
-        runForAWhile(someOf(1, 2));
+        killWhenWritten(two);
+        runForAWhile(someOf(two)); // broker 3 would join again once it is removed
+        launch(joint(2, 1), two);
+        killWhenWritten(two);
+        runForAWhile(someOf(two));
 
-        launch(HeldBroker.NO_STEP, 1, 2);
+        launch(
+                HeldBroker.NO_STEP,
+                IntStream.concat(IntStream.of(1, 2), IntStream.of(two))
+                        .distinct()
+                        .toArray());
         cluster.awaitReady(1, 2);
         awaitVoters(1);
         eventually(
@@ -153,11 +160,22 @@ final class KilledVoterChangeTest {
         killAll();
     }
 
+    private int[] votersOfHeldEntry() {
+        eventually("a voter is held", () -> !heldEntries().isEmpty());
+        return Stream.of(linesAfter(HeldBroker.VOTERS).getFirst().split(" "))
+                .mapToInt(Integer::parseInt)
+                .toArray();
+    }
+
     private List<String> heldEntries() {
+        return linesAfter(HeldBroker.HELD);
+    }
+
+    private List<String> linesAfter(String start) {
         return cluster.started().stream()
                 .flatMap(id -> cluster.process(id).err().lines())
-                .filter(line -> line.startsWith(HeldBroker.HELD))
-                .map(line -> line.substring(HeldBroker.HELD.length()))
+                .filter(line -> line.startsWith(start))
+                .map(line -> line.substring(start.length()))
                 .toList();
     }
 
@@ -199,10 +217,10 @@ final class KilledVoterChangeTest {
         cluster.process(1).letRun(A_WHILE);
     }
 
-    /** Asks each broker, because only voters know. */
+    /** Asks two brokers, because only voters know. Broker 3 may have been removed. */
     private void awaitVoters(int count) {
         eventually(count + " voters", () -> {
-            for (int id : cluster.started()) {
+            for (int id : List.of(1, 2)) {
                 try (RawClient client = cluster.process(id).connect()) {
                     if (client.call("describeCluster", "{}")
                                     .result()
