@@ -52,10 +52,12 @@ final class DeadLetters {
 
     void reviewRetentions() {
         for (Topic source : ledger.topics.values()) {
+            // A topic that is only compacted has no retention to pass on.
+            Map<String, String> retention = source.hasPolicy("delete") ? Map.copyOf(source.configs) : Map.of();
             ledger.topics.values().stream()
                     .filter(target ->
                             target.sources.contains(source) || target.name.equals(Topic.deadLettersOf(source.name)))
-                    .forEach(target -> target.configsOfSources.add(Map.copyOf(source.configs)));
+                    .forEach(target -> target.configsOfSources.add(retention));
         }
     }
 }
