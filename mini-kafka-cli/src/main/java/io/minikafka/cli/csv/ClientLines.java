@@ -19,6 +19,7 @@ final class ClientLines {
 
     private static final Pattern TOTAL =
             Pattern.compile("(?i)((grand |sub)?total[se]?|sum(a|me)?|somme|gesamt|totaal):?");
+    private static final String TOTAL_INITIALS = "GSTgst";
     private static final Pattern COUNT = Pattern.compile("\\(?\\d+ r");
     private static final Pattern RULE = Pattern.compile("(?=.*---)-++(?:[,;|\t]-++)*+ *");
     /** A border, a rule with joints or gaps, or the start of a vertical layout. */
@@ -83,7 +84,7 @@ final class ClientLines {
         byte first = row.firstByte(0);
         boolean isDigit = first >= '0' && first <= '9';
         boolean breaksDigits = beginWithDigits && rows > 0 && !isDigit;
-        boolean mayBeTotal = breaksDigits || (isSetOff && !wasSetOff);
+        boolean mayBeTotal = breaksDigits || (isSetOff && !wasSetOff) || beginsLikeTotalAndHasBlanks(row, first);
         boolean isAlone = names.size() > 1
                 ? row.width() == 1
                 : isSetOff || first == '(' || first == '\\' || first == 0x1a || first == 'W';
@@ -105,6 +106,12 @@ final class ClientLines {
         isSetOff = false;
         beginWithDigits &= isDigit;
         return false;
+    }
+
+    /** A total leaves the columns of text blank. */
+    private static boolean beginsLikeTotalAndHasBlanks(CsvRow row, byte first) {
+        return TOTAL_INITIALS.indexOf(first) >= 0
+                && IntStream.range(1, row.cells()).anyMatch(row::isBlank);
     }
 
     private boolean isMessage(CsvRow row, boolean isAlone, boolean mayBeTotal, boolean mayBeNote) {

@@ -65,6 +65,8 @@ final class ForeignTablesTest {
             SQL> select 1;~name~Ann~~1 row selected. | {'name':'Ann'}
             name,city~Ann,Rome~~Saved by the shop | {'name':'Ann','city':'Rome'}
             name,n~Ann,1~----,---~sum,1        | {'name':'Ann','n':1}
+            name,city,n~Ann,Rome,1~Total,,1    | {'name':'Ann','city':'Rome','n':1}
+            name,n,city~Ann,1,Rome~Gesamt:,1,  | {'name':'Ann','n':1,'city':'Rome'}
             name~Ann~Warning: Null value is eliminated by an aggregate. | {'name':'Ann'}
             a,b~-,-~~(0 rows affected)         | ``
             """)
@@ -76,6 +78,7 @@ final class ForeignTablesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '@', quoteCharacter = '`', textBlock = """
             name,city~-,-~Total,Rome~(2 rows),Oslo @ {'name':'-','city':'-'}{'name':'Total','city':'Rome'}{'name':'(2 rows)','city':'Oslo'}
+            name,city~Sumo,~'Total',               @ {'name':'Sumo','city':null}{'name':'Total','city':null}
             'a'~'(2 rows)'~'---'                   @ {'a':'(2 rows)'}{'a':'---'}
             a~x~~Ann Lee~(not known)               @ {'a':'x'}{'a':'Ann Lee'}{'a':'(not known)'}
             a,b~x,y~'---',---                      @ {'a':'x','b':'y'}{'a':'---','b':'---'}
