@@ -184,7 +184,6 @@ final class StreamsStateLayoutTest extends StreamsTestBase {
     private void assertStopped(TestStreamThread thread, String conflict, String remedy) {
         assertThat(confirm(thread).active()).isEmpty();
         assertThat(thread.last.status()).map(Status::code).containsExactly(Status.Code.INCORRECTLY_PARTITIONED_TOPICS);
-        assertThat(thread.last.status().get(0).detail())
-                .contains(conflict, remedy, "Continue after a topic has grown");
+        assertThat(thread.last.status().get(0).detail()).contains(conflict, remedy, "Continue after a topic has grown");
     }
 }
