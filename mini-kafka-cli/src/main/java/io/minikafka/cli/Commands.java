@@ -333,9 +333,10 @@ record Commands(Streams streams, JavaProgram self) {
         return withHelp(group);
     }
 
-    /** For a command without the common options, which include this one. */
+    /** For a command without the common options, which include this one. It also serves the subcommands that are its methods. */
     private static CommandLine withHelp(Object command) {
-        CommandLine line = new CommandLine(command);
+        CommandLine line = command instanceof CommandLine given ? given : new CommandLine(command);
+        line.getSubcommands().values().forEach(Commands::withHelp);
         line.getCommandSpec()
                 .addOption(OptionSpec.builder("-h", "--help")
                         .usageHelp(true)

@@ -32,6 +32,16 @@ final class CliDocTest {
     }
 
     @Test
+    void eachCommandHasHelp() {
+        List<String> forwarding = List.of("bench", "broker", "dump-log", "verify"); // other programs answer for them
+
+        assertThat(Stream.concat(visible(root().getCommandSpec()), subcommands()))
+                .filteredOn(command -> !command.optionsMap().containsKey("--help"))
+                .extracting(CommandSpec::name)
+                .containsExactlyInAnyOrderElementsOf(forwarding);
+    }
+
+    @Test
     void eachCommandThatDestroysSomethingHasYesAndDryRun() {
         List<CommandSpec> destroying = subcommands()
                 .filter(command ->
