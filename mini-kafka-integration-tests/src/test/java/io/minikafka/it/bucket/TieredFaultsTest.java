@@ -4,6 +4,8 @@ import static io.minikafka.it.bucket.BackedUpBroker.eventually;
 import static io.minikafka.it.bucket.TieredTopic.NAME;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.broker.log.recovery.StartMark;
+import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.doubles.RawClient;
 import java.io.IOException;
 import java.net.URI;
@@ -183,6 +185,7 @@ final class TieredFaultsTest {
             topic.configure("'local.retention.ms':'-2'");
             broker.produce(NAME, "b", "c");
             broker.stop();
+            StartMark.set(FileSystem.local(), folder.resolve("data/clicks-0"), 2); // a deletion moves it first
             Files.writeString(folder.resolve("data/clicks-0/log-start-offset-checkpoint"), "0\n1\n2\n");
 
             broker.start("data");
