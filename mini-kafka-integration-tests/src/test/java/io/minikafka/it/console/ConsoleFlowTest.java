@@ -109,7 +109,7 @@ final class ConsoleFlowTest {
         assertThat(browser.textsOf(".flow-node[data-kind=topic] a")).contains("orders", "payments", "mails");
         assertThat(browser.textOf("#flow-note")).containsPattern("Not on the map: \\d+ topics");
         browser.click("#flow-more");
-        browser.awaitText("#flow-note", "Rates are records");
+        browser.awaitText("#flow-note", "Rates count records");
 
         browser.type("#flow-filter", "billing");
         assertThat(browser.textsOf(".flow-node > :first-child"))
