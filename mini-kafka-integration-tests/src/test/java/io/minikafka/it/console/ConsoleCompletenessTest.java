@@ -36,21 +36,23 @@ final class ConsoleCompletenessTest extends ConsoleTestBase {
             irregular.fill(PARTITIONS.get(Math.floorMod(seed, PARTITIONS.size())));
             InetSocketAddress broker = new InetSocketAddress(InetAddress.getLoopbackAddress(), port());
             List<Stored> all = irregular.read(broker, "read_uncommitted");
-            List<Stored> committed = irregular.read(broker, "read_committed");
             List<Stored> needles = all.stream()
                     .filter(each -> each.value().startsWith("needle"))
                     .toList();
-            List<Stored> committedNeedles =
-                    needles.stream().filter(committed::contains).toList();
             assertThat(needles).hasSizeGreaterThan(400);
 
             String page = "topics/" + topic;
             assertThat(allPages(page + "?from=earliest")).isEqualTo(merged(all, BY_TIME));
-            assertThat(download()).isEqualTo(merged(committed, BY_TIME));
             assertThat(allPages(page)).isEqualTo(merged(reversed(all), BY_TIME.reversed()));
             assertThat(allPages(page + "?search=needle")).isEqualTo(ids(needles, BY_TIME.reversed()));
-            assertThat(download()).isEqualTo(merged(committedNeedles, BY_TIME));
             assertThat(allPages(page + "?search=needle&from=earliest")).isEqualTo(ids(needles, BY_TIME));
+
+            irregular.endTransactions();
+            List<Stored> committed = irregular.read(broker, "read_committed");
+            List<Stored> committedNeedles =
+                    needles.stream().filter(committed::contains).toList();
+            assertThat(download(page + "?from=earliest")).isEqualTo(merged(committed, BY_TIME));
+            assertThat(download(page + "?search=needle")).isEqualTo(merged(committedNeedles, BY_TIME));
             browser.click("#count");
             browser.type("dialog [name=by]", "partition" + Keys.ENTER);
             browser.awaitText("#counts strong", "record");
@@ -113,7 +115,9 @@ final class ConsoleCompletenessTest extends ConsoleTestBase {
         });
     }
 
-    private List<String> download() throws IOException {
+    private List<String> download(String address) throws IOException {
+        open(address);
+        pageOtherThan(List.of());
         browser.click("#download");
         browser.choose("dialog [name=which]", "all");
         List<String> ids = new ArrayList<>();
@@ -122,6 +126,8 @@ final class ConsoleCompletenessTest extends ConsoleTestBase {
             JsonNode record = RawClient.JSON.readTree(line);
             ids.add(record.get("partition") + ":" + record.get("offset"));
         }
+        browser.clickText("dialog", "Close");
+        browser.awaitGone("dialog");
         return ids;
     }
 

@@ -321,11 +321,18 @@ final class ConsoleDeadLettersTest {
                             admin.rpc(method, params.replace('\'', '"')).join())
                     .doesNotContain("\"error\"");
             createQueues(call, "pay", "", "payers");
-            call.accept("produce", produce("dlq.pay", letter("payers", "pay", 0, "salary")));
+            // Only in a topic that an administrator has named can a user read the letters of a hidden source.
+            call.accept(
+                    "createTopics",
+                    "{'topics':[{'name':'dlq.shared','partitions':1,'configs':{'errors.deadletterqueue.group.enable':'true'}}]}");
+            call.accept(
+                    "alterConfigs",
+                    "{'groups':[{'name':'payers','set':{'errors.deadletterqueue.topic.name':'dlq.shared'}}]}");
+            call.accept("produce", produce("dlq.shared", letter("payers", "pay", 0, "salary")));
             call.accept(
                     "createUser",
                     "{'name':'eve','password':'" + PASSWORD
-                            + "','read':['dlq.pay'],'groups':['payers','payers.redrive']}");
+                            + "','read':['dlq.shared'],'groups':['payers','payers.redrive']}");
             call.accept("createAcls", acl("GROUP", "payers", "DESCRIBE_CONFIGS"));
             browser.open("http://" + TestBroker.addressOf(broker) + "/#/queues/payers");
             browser.type("input[name=user]", "eve");

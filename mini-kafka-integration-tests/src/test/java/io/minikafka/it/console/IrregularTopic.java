@@ -18,6 +18,7 @@ final class IrregularTopic {
     private final Rpc rpc;
     private final String name;
     private final Random random;
+    private final List<Map<String, Object>> openTransactions = new ArrayList<>();
 
     /** A record, as a plain read of the topic has it. */
     record Stored(int partition, long offset, long timestamp, String value) {
@@ -73,7 +74,15 @@ final class IrregularTopic {
         rpc.call("produce", with(producer, "partitions", List.of(element)));
         if (ends) {
             rpc.call("endTxn", with(producer, "committed", random.nextBoolean()));
+        } else {
+            openTransactions.add(producer);
         }
+    }
+
+    /** Nothing reads committed records to the end before that. */
+    void endTransactions() {
+        openTransactions.forEach(producer -> rpc.call("endTxn", with(producer, "committed", random.nextBoolean())));
+        openTransactions.clear();
     }
 
     private static Map<String, Object> with(Map<String, Object> fields, String name, Object value) {
