@@ -20,6 +20,7 @@ final class ClientLines {
     private static final Pattern TOTAL =
             Pattern.compile("(?i)((grand |sub)?total[se]?|sum(a|me)?|somme|gesamt|totaal):?");
     private static final String TOTAL_INITIALS = "GSTgst";
+    private static final String TOTAL_ENDINGS = "AELMSTaelmst: ";
     private static final Pattern COUNT = Pattern.compile("\\(?\\d+ r");
     private static final Pattern RULE = Pattern.compile("(?=.*---)-++(?:[,;|\t]-++)*+ *");
     /** A border, a rule with joints or gaps, or the start of a vertical layout. */
@@ -111,6 +112,7 @@ final class ClientLines {
     /** A total leaves the columns of text blank. */
     private static boolean beginsLikeTotalAndHasBlanks(CsvRow row, byte first) {
         return TOTAL_INITIALS.indexOf(first) >= 0
+                && TOTAL_ENDINGS.indexOf(row.bytes()[row.end(0) - 1]) >= 0
                 && IntStream.range(1, row.cells()).anyMatch(row::isBlank);
     }
 

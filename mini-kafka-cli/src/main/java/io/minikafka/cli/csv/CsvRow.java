@@ -82,7 +82,12 @@ final class CsvRow extends AbstractBaseCsvCallbackHandler<CsvRow> {
     }
 
     boolean spansLines() {
-        return !isPlain && IntStream.range(0, starts[cells]).anyMatch(at -> bytes[at] == '\n' || bytes[at] == '\r');
+        for (int at = 0, end = isPlain ? 0 : starts[cells]; at < end; at++) {
+            if (bytes[at] == '\n' || bytes[at] == '\r') {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** The line on which the row begins. */

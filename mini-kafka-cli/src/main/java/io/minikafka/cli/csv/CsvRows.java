@@ -108,6 +108,12 @@ final class CsvRows {
             }
             int end = offset;
             for (int i = 0; i < count; i++) {
+                int ordinary = copyOrdinary(i, count, into, end);
+                end += ordinary;
+                i += ordinary;
+                if (i == count) {
+                    break;
+                }
                 char next = (char) (bytes[i] & 0xff);
                 if (last == '\\' && isInQuotes && quoting == Quoting.BACKSLASH && (next == '"' || next == '\\')) {
                     next = (char) (CsvRow.ESCAPED | next); // the library knows no escapes
@@ -123,6 +129,20 @@ final class CsvRows {
                 last = next;
             }
             return end == offset && most > 0 ? read(into, offset, most) : end - offset;
+        }
+
+        /** Copies bytes up to the first that a rule may concern, and returns their number. */
+        private int copyOrdinary(int from, int to, char[] into, int at) {
+            int count = 0;
+            for (; from + count < to; count++) {
+                char next = (char) (bytes[from + count] & 0xff);
+                if (next <= '"' || next == '\\') {
+                    break;
+                }
+                into[at + count] = next;
+            }
+            last = count == 0 ? last : into[at + count - 1];
+            return count;
         }
 
         /** A quote opens at the start of a cell, or as the second of a pair inside one. */
