@@ -38,6 +38,9 @@ final class HeldChange implements AutoCloseable {
     private static final String ASKED = "RaftServerImpl.requestVote";
     private static final Duration LIMIT = Voter.LIMIT.multipliedBy(3);
 
+    private static final CompletableFuture<Void> NO_ATTEMPT =
+            CompletableFuture.failedFuture(new IllegalStateException("not asked yet"));
+
     /** The hooks of Ratis are global, and know only the id of a voter. So each cluster has ten ids of its own. */
     private static final AtomicInteger FIRST_IDS = new AtomicInteger(1000);
 
@@ -76,6 +79,7 @@ final class HeldChange implements AutoCloseable {
     private final Map<Integer, InetSocketAddress> addresses = new TreeMap<>();
     private final Set<Integer> withoutLog = new TreeSet<>();
     private final Set<Integer> silent = ConcurrentHashMap.newKeySet(); // the ids of those that have got the entry
+    private CompletableFuture<Void> attempt = NO_ATTEMPT; // to change the voters; belongs to whoever polls
     private volatile long index = -1; // of the entry; written by the hook
 
     HeldChange(Path folder, Change change, Entry entry) {
@@ -141,17 +145,17 @@ final class HeldChange implements AutoCloseable {
         start(change.living());
         kill(change.gone);
         change.living().forEach(voter -> HOLDING.put(firstId + voter, this));
-        CompletableFuture<Void> done = controller().orElseThrow().log.setVoters(addresses(change.after));
         if (change.recipients(entry).size() == 1) {
-            done.join(); // the controller decides it alone
+            controller().orElseThrow().log.setVoters(addresses(change.after)).join(); // it decides that alone
             return;
         }
+        runUntil(() -> index >= 0 || hasSet(change.after, controller()));
         for (int voter : change.recipients(entry)) {
             await().atMost(LIMIT)
                     .ignoreException(UncheckedIOException.class) // Ratis renames files
                     .until(() -> new StoredEntries(machines.folder(firstId + voter)).has(index));
         }
-        assertThat(done.state()).as("the held change").isNotEqualTo(Future.State.SUCCESS);
+        assertThat(attempt.state()).as("the held change").isNotEqualTo(Future.State.SUCCESS);
     }
 
     /** Kills all voters, of which only these had written the entry. */
@@ -244,7 +248,11 @@ final class HeldChange implements AutoCloseable {
     }
 
     private void setVoters(List<Integer> voters) {
+        attempt = NO_ATTEMPT;
         runUntil(() -> {
+            if (attempt.state() != Future.State.FAILED) {
+                return attempt.isDone();
+            }
             Optional<Voter> controller = controller();
             if (controller.isEmpty()) {
                 return false;
@@ -256,9 +264,17 @@ final class HeldChange implements AutoCloseable {
                 controller.get().log.resign().get();
                 return false;
             }
-            controller.get().log.setVoters(addresses(voters)).get();
-            return true;
+            return hasSet(voters, controller);
         });
+        attempt = NO_ATTEMPT;
+    }
+
+    /** Asks again after a failure. It does not wait, because the log of a new voter may have to be opened again meanwhile. */
+    private boolean hasSet(List<Integer> voters, Optional<Voter> controller) {
+        if (attempt.isCompletedExceptionally()) {
+            controller.ifPresent(asked -> attempt = asked.log.setVoters(addresses(voters)));
+        }
+        return attempt.state() == Future.State.SUCCESS;
     }
 
     private void decide(String host) {

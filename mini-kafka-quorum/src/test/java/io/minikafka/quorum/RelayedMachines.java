@@ -165,8 +165,9 @@ final class RelayedMachines implements QuorumLogContract.Machines {
         machine.server.drain();
         machine.server.close();
         machine.server = null;
-        machine.ended =
-                CompletableFuture.runAsync(machine.log::close); // which takes longer than a process needs to die
+        // Closing takes seconds, which would hold up the common pool, and with it the other voters in this process.
+        machine.ended = CompletableFuture.runAsync(
+                machine.log::close, Thread.ofPlatform().daemon()::start);
         machine.log = null;
     }
 
