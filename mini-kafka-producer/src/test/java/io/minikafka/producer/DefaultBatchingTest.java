@@ -194,9 +194,10 @@ final class DefaultBatchingTest extends ProducerTestBase {
     @Test
     void batchesStayLargeWhileThreadsWaitForAFullBuffer() {
         broker.maxBatchBytes(1 << 20);
-        start(Map.of("buffer.memory", 800_000, "max.in.flight.requests.per.connection", 1));
+        int bufferBytes = 800_000;
+        start(Map.of("buffer.memory", bufferBytes, "max.in.flight.requests.per.connection", 1));
         List<Thread> all = Stream.generate(() -> Thread.ofPlatform().daemon().start(() -> {
-                    for (int i = 0; i < 5000; i++) {
+                    for (int i = 0; i < bufferBytes / VALUE.length(); i++) { // so even the first thread has to wait
                         send(0);
                     }
                 }))
