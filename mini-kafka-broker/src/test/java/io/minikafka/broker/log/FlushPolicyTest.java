@@ -246,7 +246,7 @@ final class FlushPolicyTest {
             assertThat(failure(a).code()).isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR);
             assertThat(failure(a))
                     .hasMessage(
-                            "the records of orders-0 below offset 1 are written, but maybe not on the disk: Too many"
+                            "the records of orders-0 from offset 0 on are written, but maybe not on the disk: Too many"
                                     + " open files");
             append("b");
             test.flushThreads.run();

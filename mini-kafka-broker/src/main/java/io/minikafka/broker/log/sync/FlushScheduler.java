@@ -11,11 +11,8 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.PriorityQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
@@ -30,10 +27,10 @@ import org.slf4j.LoggerFactory;
  * Fsyncs a log when its {@link FlushConfig} requires it, and completes the futures that wait for that. Appends go on during an
  * fsync, and the next fsync covers all of them.
  *
- * <p>Threads: any. One flush thread at a time syncs. The monitor of {@code waiting} guards that queue and
- * {@code closed}, and is never held during a callback.
+ * <p>Threads: any. One flush thread at a time syncs. The monitor of {@code waiting} guards that queue and the
+ * writing of the fields after it, and is never held during a callback.
  */
-final class FlushScheduler implements SyncRequest {
+final class FlushScheduler {
     private static final Logger LOG = LoggerFactory.getLogger(FlushScheduler.class);
     private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
 
@@ -47,9 +44,6 @@ final class FlushScheduler implements SyncRequest {
         SYNCING_WITH_MORE_TO_COME
     }
 
-    /** A future that completes when all records below {@code offset} are on the disk. */
-    private record Waiting(long offset, CompletableFuture<Void> synced) {}
-
     private final TopicPartition partition;
     private final FlushThreads threads;
     private final SegmentSync segments;
@@ -58,12 +52,11 @@ final class FlushScheduler implements SyncRequest {
     private volatile FlushConfig config; // written by reconfigure
     private final AtomicReference<State> state = new AtomicReference<>(State.IDLE);
     private final AtomicBoolean timed = new AtomicBoolean(); // whether a timer is set
-    private final PriorityQueue<Waiting> waiting = new PriorityQueue<>(1, Comparator.comparingLong(Waiting::offset));
     private final AtomicLong releasedOffset = new AtomicLong(); // see release
     private volatile Future<?> timer = DONE; // written by the thread that set timed
     private final FailureLog syncs = new FailureLog();
-    private volatile boolean closed; // written under the monitor
-    private final Object joining = new Object(); // guards the writing of the next two
+    private final OffsetWaits waiting = new OffsetWaits();
+    private volatile boolean closed;
     private JournalMark mark; // null unless the log may use the journal
     private volatile JournaledLog journaled; // null until it syncs its commits
     private volatile int
@@ -94,14 +87,14 @@ final class FlushScheduler implements SyncRequest {
 
     /** See {@link LogDurability#useJournal}. */
     void useJournal(JournalMark folderMark) {
-        synchronized (joining) {
+        synchronized (waiting) {
             mark = folderMark;
         }
         joinIfNeeded();
     }
 
     private void joinIfNeeded() {
-        synchronized (joining) {
+        synchronized (waiting) {
             if (journaled == null && mark != null && shared.hasJournal() && config.syncsCommits()) {
                 journaled = new JournaledLog(segments, view, shared.commits(), this, mark);
             }
@@ -170,6 +163,7 @@ final class FlushScheduler implements SyncRequest {
 
     /** The records below {@code offset} need not wait for an fsync: fewer of them are unsynced than the config allows. */
     private void release(long offset) {
+        assert offset <= view.get().logEndOffset() : offset + " is released before it is appended";
         releasedOffset.accumulateAndGet(offset, Math::max);
     }
 
@@ -195,7 +189,7 @@ final class FlushScheduler implements SyncRequest {
             if (closed) {
                 return CompletableFuture.failedFuture(LogErrors.closed(partition));
             }
-            waiting.add(new Waiting(offset, synced));
+            waiting.add(offset, synced);
         }
         completeWaiting(); // the sync may have ended before the future was in the queue
         if (config.syncsCommits() && state.get() == State.IDLE && !synced.isDone() && !isInJournal(offset)) {
@@ -215,29 +209,19 @@ final class FlushScheduler implements SyncRequest {
 
     /** Completes the futures whose records are on the disk; fails all others if the log is out of service. */
     void completeWaiting() {
-        List<Waiting> told = new ArrayList<>();
         Optional<OutOfService> outOfService = segments.outOfService();
+        List<CompletableFuture<Void>> synced;
+        List<CompletableFuture<Void>> lost;
         synchronized (waiting) {
-            while (!waiting.isEmpty()
-                    && (outOfService.isPresent() || waiting.peek().offset() <= segments.durableOffset())) {
-                told.add(waiting.poll());
-            }
+            synced = waiting.takeUpTo(segments.durableOffset());
+            lost = outOfService.isPresent() ? waiting.takeAll() : List.of();
         }
-        for (Waiting one : told) {
-            if (one.offset() <= segments.durableOffset()) {
-                one.synced().complete(null);
-            } else {
-                one.synced().completeExceptionally(outOfService.orElseThrow().refusal());
-            }
-        }
+        synced.forEach(one -> one.complete(null));
+        lost.forEach(one -> one.completeExceptionally(outOfService.orElseThrow().refusal()));
     }
 
-    @Override
-    public void requestAgain() {
-        request();
-    }
-
-    private void request() {
+    /** Requests a sync of all that is appended. Whoever takes the request ends it with {@link #sync} or {@link #syncLater}. */
+    void request() {
         State before = state.getAndUpdate(now -> now == State.IDLE ? State.SYNCING : State.SYNCING_WITH_MORE_TO_COME);
         if (before == State.IDLE) {
             submit();
@@ -256,8 +240,8 @@ final class FlushScheduler implements SyncRequest {
         }
     }
 
-    @Override
-    public void syncLater(FileSystem.Change how) {
+    /** Runs {@link #sync} on a flush thread. */
+    void syncLater(FileSystem.Change how) {
         try {
             threads.execute(() -> sync(how));
         } catch (RejectedExecutionException | OutOfMemoryError e) {
@@ -270,8 +254,8 @@ final class FlushScheduler implements SyncRequest {
         failWaiting(failure);
     }
 
-    @Override
-    public void sync(FileSystem.Change how) {
+    /** Runs {@code how} on this thread, and ends the request. */
+    void sync(FileSystem.Change how) {
         Throwable failure = null;
         try {
             how.run();
@@ -305,22 +289,19 @@ final class FlushScheduler implements SyncRequest {
     }
 
     private void failWaiting(Throwable failure) {
-        for (Waiting one : takeWaiting()) {
-            one.synced()
-                    .completeExceptionally(new BrokerException(
-                            ErrorCode.KAFKA_STORAGE_ERROR,
-                            "the records of " + partition + " below offset " + one.offset()
-                                    + " are written, but maybe not on the disk: " + failure.getMessage(),
-                            failure));
-        }
+        failWaiting(() -> new BrokerException(
+                ErrorCode.KAFKA_STORAGE_ERROR,
+                "the records of " + partition + " from offset " + segments.durableOffset()
+                        + " on are written, but maybe not on the disk: " + failure.getMessage(),
+                failure));
     }
 
-    private List<Waiting> takeWaiting() {
+    private void failWaiting(Supplier<BrokerException> failure) {
+        List<CompletableFuture<Void>> all;
         synchronized (waiting) {
-            List<Waiting> all = new ArrayList<>(waiting);
-            waiting.clear();
-            return all;
+            all = waiting.takeAll();
         }
+        all.forEach(one -> one.completeExceptionally(failure.get()));
     }
 
     private void setTimer(long atLeastMs) {
@@ -353,8 +334,6 @@ final class FlushScheduler implements SyncRequest {
             closed = true;
         }
         timer.cancel(false);
-        for (Waiting one : takeWaiting()) {
-            one.synced().completeExceptionally(LogErrors.closed(partition));
-        }
+        failWaiting(() -> LogErrors.closed(partition));
     }
 }

@@ -167,8 +167,8 @@ final class GroupCommit {
         for (JournaledLog log : logs) {
             last = last == Tail.NO_ROOM ? last : log.takeTail();
             switch (last) {
-                case TAKEN -> log.request().sync(() -> {});
-                case UNSUITABLE -> log.request().syncLater(log::syncSegments);
+                case TAKEN -> log.scheduler().sync(() -> {});
+                case UNSUITABLE -> log.scheduler().syncLater(log::syncSegments);
                 case NO_ROOM -> later.add(log);
             }
         }
@@ -210,7 +210,7 @@ final class GroupCommit {
         synchronized (lock) {
             isDropping = false;
         }
-        logs.forEach(log -> log.request().requestAgain());
+        logs.forEach(log -> log.scheduler().request());
     }
 
     private boolean isAnotherDue() {

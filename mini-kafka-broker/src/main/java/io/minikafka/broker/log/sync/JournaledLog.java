@@ -37,10 +37,10 @@ final class JournaledLog {
     private final SegmentSync segments;
     private final Supplier<LogView> newestView;
     private final GroupCommit commits;
-    private final SyncRequest request;
+    private final FlushScheduler scheduler;
     private final String name;
     private final ReentrantLock leaving = new ReentrantLock();
-    private final ReentrantLock lock = new ReentrantLock();
+    private final Object lock = new Object();
     private JournalMark mark; // null while no entries may be added
     private volatile LogView added; // the log at its last entry; null if there is none to continue
     private int waitingBytes; // of the entries that are not synced yet
@@ -52,12 +52,12 @@ final class JournaledLog {
             SegmentSync segments,
             Supplier<LogView> newestView,
             GroupCommit commits,
-            SyncRequest request,
+            FlushScheduler scheduler,
             JournalMark mark) {
         this.segments = segments;
         this.newestView = newestView;
         this.commits = commits;
-        this.request = request;
+        this.scheduler = scheduler;
         this.mark = mark;
         this.name = segments.partition().toString();
     }
@@ -66,8 +66,8 @@ final class JournaledLog {
         return commits;
     }
 
-    SyncRequest request() {
-        return request;
+    FlushScheduler scheduler() {
+        return scheduler;
     }
 
     /** Whether a round has the batches below {@code offset}, or has had them. */
@@ -78,30 +78,24 @@ final class JournaledLog {
 
     /** Adds the batches of an append to the open round, if they are few and continue what is there. Under the log's append lock. */
     void offer(LogView before, LogView after, ByteBuffer batches) {
-        lock.lock();
-        try {
+        synchronized (lock) {
             if (coveredOffset() == before.logEndOffset() && takes(batches.remaining())) {
                 add(before.logEndOffset(), after, batches);
             }
-        } finally {
-            lock.unlock();
         }
     }
 
     /** Whether {@link #takeTail} would probably suit the log. */
     boolean hasShortTail() {
-        lock.lock();
-        try {
+        synchronized (lock) {
             return tailBytes(newestView.get()) >= 0;
-        } finally {
-            lock.unlock();
         }
     }
 
     /** Reads what {@link #offer} has left out from the segment, and adds it. Later appends can then be offered again. */
     Tail takeTail() {
-        lock.lock();
         try {
+          synchronized (lock) {
             LogView view = newestView.get();
             long from = coveredOffset();
             int bytes = tailBytes(view);
@@ -113,11 +107,10 @@ final class JournaledLog {
             ByteBuffer buffer = ByteBuffer.allocate(bytes + Segment.OVERLAP_BYTES);
             ByteBuffer batches = segment.whileUsed(() -> segment.readUnchanged(end - bytes, end, buffer));
             return add(from, view, batches) ? Tail.TAKEN : Tail.NO_ROOM;
+          }
         } catch (IOException | RuntimeException | OutOfMemoryError e) { // its sync reports a lasting failure
             LOG.debug("{} is left out of the journal", name, e);
             return Tail.UNSUITABLE;
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -150,6 +143,7 @@ final class JournaledLog {
     private boolean add(long from, LogView view, ByteBuffer batches) {
         int bytes = batches.remaining();
         int position = activeBytes(view) - bytes;
+        assert from <= coveredOffset() && from < view.logEndOffset() : name + ": an entry from " + from + " to " + view;
         JournalEntry entry =
                 new JournalEntry(name, mark.id(), activeSegment(view).baseOffset(), position, position == 0, bytes);
         if (!commits.add(this, entry, batches, view.logEndOffset())) {
@@ -164,33 +158,25 @@ final class JournaledLog {
 
     /** The journal has these entries on the disk. */
     void written(Round.Part part) {
-        lock.lock();
-        try {
+        synchronized (lock) {
             waitingBytes -= part.bytes();
-        } finally {
-            lock.unlock();
+            assert waitingBytes >= 0 && part.endOffset() <= endOffset : name + " has not added " + part;
         }
         segments.journaled(part.endOffset());
     }
 
     /** The entries that are not written yet never will be. */
     void dropped() {
-        lock.lock();
-        try {
+        synchronized (lock) {
             added = null;
             waitingBytes = 0;
-        } finally {
-            lock.unlock();
         }
     }
 
     /** No replay finds an entry below {@code offset} any more. */
     void released(long offset) {
-        lock.lock();
-        try {
+        synchronized (lock) {
             firstOffset = endOffset > offset ? Math.max(firstOffset, offset) : NO_ENTRIES;
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -217,12 +203,9 @@ final class JournaledLog {
     /** The same for all entries. Afterwards no round takes the tail of the log, which may be about to be cut. */
     void leaveForGood() throws IOException {
         boolean hasEntries;
-        lock.lock();
-        try {
+        synchronized (lock) {
             hasEntries = firstOffset != NO_ENTRIES;
             mark = null;
-        } finally {
-            lock.unlock();
         }
         if (hasEntries) {
             leave(NO_ENTRIES);
@@ -230,12 +213,9 @@ final class JournaledLog {
     }
 
     private boolean beginLeaving(long offset) {
-        lock.lock();
-        try {
+        synchronized (lock) {
             mark = firstOffset < offset ? null : mark;
             return mark == null;
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -246,12 +226,9 @@ final class JournaledLog {
         } catch (IOException e) {
             throw segments.reportFailure(e);
         }
-        lock.lock();
-        try {
+        synchronized (lock) {
             mark = next;
             firstOffset = NO_ENTRIES;
-        } finally {
-            lock.unlock();
         }
     }
 

@@ -9,6 +9,7 @@ final class Round {
     /** The entries of one log. */
     record Part(long endOffset, int bytes) {
         Part followedBy(Part next) {
+            assert endOffset < next.endOffset : next + " follows " + this;
             return new Part(next.endOffset, bytes + next.bytes);
         }
     }

@@ -34,7 +34,8 @@
  * FileSupply.lock *
  * LogWriter.appendLock
  * JournaledLog.lock
- * FlushScheduler.waiting    GroupCommit.lock    SharedSyncs.creating
+ * FlushScheduler.waiting
+ * GroupCommit.lock    SharedSyncs.creating
  * </pre>
  *
  * Futures complete, and listeners run, on the thread that synced. It then holds no lock below the third line.
