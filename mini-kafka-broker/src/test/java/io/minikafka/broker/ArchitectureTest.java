@@ -30,11 +30,14 @@ import io.minikafka.broker.log.recovery.Gap;
 import io.minikafka.broker.log.recovery.LogCheck;
 import io.minikafka.broker.log.recovery.LogDamage;
 import io.minikafka.broker.log.recovery.LogRepair;
+import io.minikafka.broker.log.sync.LogDurability;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.overload.HeapBudgets;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.GroupChanges;
 import io.minikafka.broker.topic.LogDirs;
+import io.minikafka.broker.topic.Partition;
+import io.minikafka.broker.topic.PartitionRole;
 import io.minikafka.broker.topic.RetentionManager;
 import io.minikafka.broker.topic.TopicChanges;
 import io.minikafka.broker.topic.TopicRegistry;
@@ -44,6 +47,7 @@ import io.minikafka.broker.transaction.TransactionCoordinator;
 import io.minikafka.broker.transaction.TransactionalOffsets;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -294,6 +298,29 @@ final class ArchitectureTest {
                         call -> call.getTargetOwner().isEquivalentTo(LogDamage.class)
                                 && forTheLog.contains(call.getName())))
                 .check(CLASSES);
+    }
+
+    /** A wrong combination of these waits shows only at a power cut or a failover. A restore syncs early, but acknowledges nothing by it. */
+    @Test
+    void onlyThePartitionDecidesWhenAnAppendIsSafe() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage("..broker.log..")
+                .and()
+                .doNotBelongToAnyOf(Partition.class)
+                .and()
+                .doNotHaveSimpleName("RestoredLog")
+                .should()
+                .accessTargetWhere(DescribedPredicate.describe("the target waits for an append", ArchitectureTest::waitsForAnAppend))
+                .check(CLASSES);
+    }
+
+    private static boolean waitsForAnAppend(JavaAccess<?> call) {
+        return call.getTargetOwner().isEquivalentTo(LogDurability.class)
+                ? call.getTarget() instanceof AccessTarget.CodeUnitAccessTarget method
+                        && method.getRawReturnType().isAssignableTo(Future.class)
+                : call.getTargetOwner().isAssignableTo(PartitionRole.class)
+                        && call.getName().equals("whenCommitted");
     }
 
     @Test

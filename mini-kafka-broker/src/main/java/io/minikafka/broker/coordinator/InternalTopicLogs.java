@@ -5,6 +5,7 @@ import io.minikafka.broker.metadata.PartitionLeaders;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.PartitionRole;
+import io.minikafka.broker.topic.Safety;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.acl.AclOperation;
@@ -164,12 +165,12 @@ public final class InternalTopicLogs implements InternalTopic {
 
         @Override
         public void sync() {
-            synced = partition.log().durability().syncNow();
+            synced = partition.whenSafe(role, partition.log().logEndOffset(), Safety.SYNC);
         }
 
         @Override
         public CompletableFuture<Void> settled() {
-            CompletableFuture<Void> safe = role.whenCommitted(partition.log().logEndOffset());
+            CompletableFuture<Void> safe = partition.whenSafe(role, partition.log().logEndOffset(), Safety.REPLICAS);
             if (synced != null) {
                 safe = CompletableFuture.allOf(safe, synced);
                 synced = synced.isDone() ? null : synced;

@@ -19,7 +19,6 @@ import io.minikafka.common.record.RecordBatches;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * A log as a mirror writes it in one leader epoch. Each change is refused once that epoch is over, or the topic is released.
@@ -156,9 +155,9 @@ public final class MirroredLog {
 
     /**
      * Aborts the open transactions, and with {@code reset} appends a producer reset, unless the log ends with one or has no
-     * producer ids. Completes when all of the log is on the disk.
+     * producer ids.
      */
-    public CompletableFuture<Void> seal(boolean reset) {
+    public void seal(boolean reset) {
         for (ActiveProducer producer : log.transactions().producers()) {
             if (producer.openFrom() != ProducerState.NO_OFFSET) {
                 TransactionMarker abort = new TransactionMarker(
@@ -174,7 +173,6 @@ public final class MirroredLog {
             append(check(emptyBatch(1, RecordBatch.CONTROL_BIT)));
         }
         writer.asMirror(leaderEpoch, () -> {});
-        return durability.syncNow();
     }
 
     /** A replica may find producers in the batches that this log has forgotten by now. */

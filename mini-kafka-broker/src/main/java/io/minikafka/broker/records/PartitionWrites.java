@@ -9,6 +9,7 @@ import io.minikafka.broker.request.SlowWriteException;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.PartitionRole;
+import io.minikafka.broker.topic.Safety;
 import io.minikafka.common.api.Produce;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future.State;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -186,20 +188,12 @@ public final class PartitionWrites {
     /** @param role of the partition before the write */
     private void addIfPending(int index, Partition partition, PartitionRole role, AppendResult appended) {
         boolean waitsForReplicas = waitsForAll(partition) && partition.isReplicated();
-        boolean needsSync = transaction.needsSync(partition);
-        if (!waitsForReplicas && !partition.syncsCommits() && !needsSync) {
-            return;
-        }
-        if (pending.isEmpty()) {
-            pending = new ArrayList<>();
-        }
-        long endOffset = appended.lastOffset() + 1;
-        replicated |= waitsForReplicas;
-        if (needsSync) {
-            pending.add(new Write(index, partition.log().durability().syncNow()));
-        } else {
-            pending.add(new Write(
-                    index, waitsForReplicas ? role.whenAcknowledged(endOffset) : partition.whenStored(endOffset)));
+        Safety safety = transaction.needSync() ? Safety.SYNC : waitsForReplicas ? Safety.REPLICAS_WHILE_LEASED : Safety.POLICY;
+        CompletableFuture<Void> safe = partition.whenSafe(role, appended.lastOffset() + 1, safety);
+        if (safe.state() != State.SUCCESS) {
+            pending = pending.isEmpty() ? new ArrayList<>() : pending;
+            pending.add(new Write(index, safe));
+            replicated |= waitsForReplicas;
         }
     }
 

@@ -123,11 +123,9 @@ public final class TransactionalWrites {
         return !guards.equals(before);
     }
 
-    /** Whether the write needs a sync that the flush policy of its topic does not begin. */
-    boolean needsSync(Partition partition) {
-        return coordinator.isPresent()
-                && !partition.log().config().flush().syncsEachCommit()
-                && coordinator.get().syncsAllPartitions();
+    /** Whether the writes need a sync, whatever the flush policy of their topics. */
+    boolean needSync() {
+        return coordinator.isPresent() && coordinator.get().syncsAllPartitions();
     }
 
     /** The leader of a partition says INVALID_PRODUCER_EPOCH where the coordinator says PRODUCER_FENCED. */

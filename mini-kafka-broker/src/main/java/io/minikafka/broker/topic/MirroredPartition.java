@@ -67,10 +67,9 @@ public final class MirroredPartition {
      * @param reset whether the log has to forget the source's producers
      */
     public CompletableFuture<Void> seal(boolean reset) {
-        CompletableFuture<Void> synced = log.seal(reset);
+        log.seal(reset);
         partition.sealed();
         role.appended(Runnable::run);
-        return CompletableFuture.allOf(
-                synced, role.whenCommitted(partition.log().logEndOffset()));
+        return partition.whenSafe(role, partition.log().logEndOffset(), Safety.SYNC);
     }
 }

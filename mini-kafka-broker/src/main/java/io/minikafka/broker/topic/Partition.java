@@ -39,6 +39,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Partition {
     private static final Logger LOG = LoggerFactory.getLogger(Partition.class);
+    private static final CompletableFuture<Void> SAFE = CompletableFuture.completedFuture(null);
 
     private final TopicPartition id;
     private final String name;
@@ -292,17 +293,34 @@ public final class Partition {
         return !(role instanceof SingleReplica);
     }
 
-    /**
-     * What this replica is now. Who writes records takes it first, and waits with {@link PartitionRole#whenCommitted} of the same
-     * role: if this broker loses the leadership and gets it back, the records may be others.
-     */
+    /** What this replica is now. A writer takes it before it appends, for {@link #whenSafe}. */
     public PartitionRole role() {
         return role;
     }
 
-    /** See {@link LogDurability#whenStored}. */
-    public CompletableFuture<Void> whenStored(long offset) {
-        return log.durability().whenStored(offset);
+    /**
+     * Completes when the records before {@code endOffset} may be acknowledged, on any thread. No writer waits in another way. Fails with
+     * KAFKA_STORAGE_ERROR, or with NOT_LEADER_OR_FOLLOWER if the log is closed or the role ends first. The caller may complete the future.
+     *
+     * @param atAppend the role from before the append: if this broker has lost the leadership and got it back, the records may be others
+     */
+    public CompletableFuture<Void> whenSafe(PartitionRole atAppend, long endOffset, Safety safety) {
+        return switch (safety) {
+            case POLICY -> syncsCommits() ? log.durability().whenStored(endOffset) : SAFE;
+            case REPLICAS, REPLICAS_WHILE_LEASED -> atAppend.whenCommitted(endOffset, safety);
+            case SYNC ->
+                atAppend instanceof SingleReplica
+                        ? whenSynced(endOffset)
+                        : CompletableFuture.allOf(atAppend.whenCommitted(endOffset, safety), whenSynced(endOffset));
+        };
+    }
+
+    /** Begins a sync, unless the flush policy has done so or the records need none. */
+    private CompletableFuture<Void> whenSynced(long endOffset) {
+        LogDurability durability = log.durability();
+        return log.config().flush().syncsEachCommit() || durability.durableOffset() >= endOffset
+                ? durability.whenDurable(endOffset)
+                : durability.syncNow();
     }
 
     /** Throws a {@link BrokerException} with KAFKA_STORAGE_ERROR if the partition {@link #isOutOfService}. */

@@ -52,16 +52,10 @@ public interface PartitionRole {
     void synced();
 
     /**
-     * Completes when the records before {@code offset} are committed: no failure of a single broker takes them back then. Fails
-     * with {@link ErrorCode#NOT_LEADER_OR_FOLLOWER} if this broker loses the leadership first. The caller may complete the future,
-     * too.
+     * Only for {@link Partition#whenSafe}. Completes when the records before {@code offset} are committed: no failure of a single broker
+     * takes them back then. Fails with {@link ErrorCode#NOT_LEADER_OR_FOLLOWER} if this broker loses the leadership first.
      */
-    CompletableFuture<Void> whenCommitted(long offset);
-
-    /** The same for a producer. It also fails if another broker may lead by now, although the records may still be committed. */
-    default CompletableFuture<Void> whenAcknowledged(long offset) {
-        return whenCommitted(offset);
-    }
+    CompletableFuture<Void> whenCommitted(long offset, Safety safety);
 
     /**
      * As {@link #whenCommitted}, after this broker has deleted the records before {@code offset}: completes when all replicas in sync have

@@ -39,7 +39,7 @@ final class SingleReplica implements PartitionRole {
     public void synced() {}
 
     @Override
-    public CompletableFuture<Void> whenCommitted(long offset) {
-        return partition.syncsCommits() ? partition.whenStored(offset) : CompletableFuture.completedFuture(null);
+    public CompletableFuture<Void> whenCommitted(long offset, Safety safety) {
+        return partition.whenSafe(this, offset, Safety.POLICY);
     }
 }

@@ -8,6 +8,7 @@ import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.PartitionRole;
+import io.minikafka.broker.topic.Safety;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.acl.AclOperation;
@@ -58,20 +59,15 @@ public record LocalPartitions(TopicRegistry topics, GroupCoordinator groups, Ins
         PartitionRole role = partition.role();
         role.requireWritable(true);
         long endOffset = partition.appendMarker(marker);
-        return needsOwnSync(partition) ? partition.log().durability().syncNow() : role.whenCommitted(endOffset);
+        return partition.whenSafe(role, endOffset, needsSync(partition) ? Safety.SYNC : Safety.REPLICAS);
     }
 
     /** A single broker that syncs its decisions must not lose their markers, whatever the flush policy of the topic. */
-    private boolean needsOwnSync(Partition partition) {
+    private boolean needsSync(Partition partition) {
         return !partition.isReplicated()
-                && !syncsEachCommit(partition)
                 && topics.replica(new TopicPartition(TopicNames.TRANSACTION_STATE, 0))
-                        .filter(LocalPartitions::syncsEachCommit)
+                        .filter(state -> state.log().config().flush().syncsEachCommit())
                         .isPresent();
-    }
-
-    private static boolean syncsEachCommit(Partition partition) {
-        return partition.log().config().flush().syncsEachCommit();
     }
 
     /**

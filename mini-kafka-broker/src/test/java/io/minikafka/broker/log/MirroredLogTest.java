@@ -74,7 +74,8 @@ final class MirroredLogTest {
     }
 
     private void seal(boolean reset) {
-        CompletableFuture<Void> sealed = mirror().seal(reset);
+        mirror().seal(reset);
+        CompletableFuture<Void> sealed = test.log.durability().syncNow();
         test.flushThreads.run();
         assertThat(sealed).isCompleted();
         assertThat(test.log.durability().durableOffset()).isEqualTo(test.log.logEndOffset());
@@ -189,7 +190,7 @@ final class MirroredLogTest {
         assertRefused(ErrorCode.NOT_LEADER_OR_FOLLOWER, () -> log.append(at(5, "late")));
         assertRefused(ErrorCode.NOT_LEADER_OR_FOLLOWER, () -> log.restartAt(FAR));
         assertRefused(ErrorCode.NOT_LEADER_OR_FOLLOWER, () -> log.moveStart(1));
-        assertRefused(ErrorCode.NOT_LEADER_OR_FOLLOWER, () -> log.seal(true).join());
+        assertRefused(ErrorCode.NOT_LEADER_OR_FOLLOWER, () -> log.seal(true));
     }
 
     @ParameterizedTest
@@ -223,7 +224,7 @@ final class MirroredLogTest {
         test.log.flush(); // a snapshot has them
         mirror().append(at(3, transactional(7, 9, 1, "open")));
 
-        mirror().seal(true).cancel(false);
+        mirror().seal(true);
         stop(how);
         seal(true);
 

@@ -9,6 +9,7 @@ import io.minikafka.broker.log.RepairedSegment;
 import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.PartitionRole;
+import io.minikafka.broker.topic.Safety;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.Fetch;
 import io.minikafka.common.error.BrokerException;
@@ -471,7 +472,7 @@ final class FollowerRole implements PartitionRole {
     }
 
     @Override
-    public CompletableFuture<Void> whenCommitted(long offset) {
+    public CompletableFuture<Void> whenCommitted(long offset, Safety safety) {
         return CompletableFuture.failedFuture(refusal.get());
     }
 

@@ -5,6 +5,7 @@ import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.PartitionRole;
+import io.minikafka.broker.topic.Safety;
 import io.minikafka.broker.topic.Waiters;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -455,16 +456,7 @@ public final class LeaderRole implements PartitionRole {
     }
 
     @Override
-    public CompletableFuture<Void> whenCommitted(long offset) {
-        return whenCommitted(offset, false);
-    }
-
-    @Override
-    public CompletableFuture<Void> whenAcknowledged(long offset) {
-        return whenCommitted(offset, true);
-    }
-
-    private CompletableFuture<Void> whenCommitted(long offset, boolean isOfProducer) {
+    public CompletableFuture<Void> whenCommitted(long offset, Safety safety) {
         CompletableFuture<Void> committed = new CompletableFuture<>();
         lock.lock();
         try {
@@ -473,7 +465,7 @@ public final class LeaderRole implements PartitionRole {
             } else if (highWatermark.offset() >= offset) {
                 committed.complete(null);
             } else {
-                waits.add(offset, committed, isOfProducer);
+                waits.add(offset, committed, safety == Safety.REPLICAS_WHILE_LEASED);
             }
         } finally {
             lock.unlock();

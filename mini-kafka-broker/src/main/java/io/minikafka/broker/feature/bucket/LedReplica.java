@@ -13,6 +13,7 @@ import io.minikafka.broker.log.PinnedSegments;
 import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.PartitionRole;
+import io.minikafka.broker.topic.Safety;
 import io.minikafka.common.TopicPartition;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -171,9 +172,9 @@ final class LedReplica implements LocalBroker.LedPartition {
                 return CompletableFuture.completedFuture(null);
             }
             CompletableFuture<Void> known = new BackedUpLog(log).whenInCheckpoint();
-            return partition.isReplicated() || log.durability().durableOffset() >= offset
+            return partition.isReplicated()
                     ? known
-                    : CompletableFuture.allOf(known, log.durability().syncNow());
+                    : CompletableFuture.allOf(known, partition.whenSafe(partition.role(), offset, Safety.SYNC));
         }
 
         @Override

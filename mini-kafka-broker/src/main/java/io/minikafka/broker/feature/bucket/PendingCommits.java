@@ -3,6 +3,7 @@ package io.minikafka.broker.feature.bucket;
 import io.minikafka.broker.feature.FeatureContext;
 import io.minikafka.broker.feature.bucket.core.Failures;
 import io.minikafka.broker.topic.Partition;
+import io.minikafka.broker.topic.Safety;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.rpc.JsonObject;
 import java.time.Duration;
@@ -71,8 +72,7 @@ record PendingCommits(FeatureContext broker, BucketPeers peers) {
 
     /** The wait of a replica that does not lead fails at once. */
     private static CompletableFuture<List<String>> awaitReplica(Partition replica) {
-        return replica.role()
-                .whenCommitted(replica.log().logEndOffset())
+        return replica.whenSafe(replica.role(), replica.log().logEndOffset(), Safety.REPLICAS)
                 .orTimeout(WAIT.toMillis(), TimeUnit.MILLISECONDS)
                 .handle((committed, failure) -> failure instanceof TimeoutException
                         ? List.of(replica.id().toString())

@@ -4,6 +4,7 @@ import io.minikafka.broker.records.BatchWriter;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.PartitionRole;
+import io.minikafka.broker.topic.Safety;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.TopicIdPartition;
@@ -28,8 +29,7 @@ record LocalAppender(TopicRegistry registry, BatchWriter writer, ScheduledExecut
         PartitionRole role = partition.role();
         role.requireWritable(true);
         long last = writer.writeDeadLetter(partition, batch).lastOffset();
-        CompletableFuture<Void> committed = CompletableFuture.allOf(
-                role.whenCommitted(last + 1), partition.log().durability().syncNow());
+        CompletableFuture<Void> committed = partition.whenSafe(role, last + 1, Safety.SYNC);
         Future<?> timer = timers.schedule(
                 () -> committed.completeExceptionally(BrokerException.ofElement(
                         ErrorCode.REQUEST_TIMED_OUT,

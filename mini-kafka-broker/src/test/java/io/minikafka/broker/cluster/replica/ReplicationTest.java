@@ -15,6 +15,7 @@ import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.PartitionRole;
 import io.minikafka.broker.topic.RetentionManager;
+import io.minikafka.broker.topic.Safety;
 import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.api.DeleteRecords;
 import io.minikafka.common.api.Produce;
@@ -324,7 +325,7 @@ final class ReplicationTest {
             cluster.kill(2);
             cluster.kill(3);
             cluster.append(1, "never committed");
-            CompletableFuture<Void> waiting = old.role().whenCommitted(1);
+            CompletableFuture<Void> waiting = old.whenSafe(old.role(), 1, Safety.REPLICAS);
 
             cluster.elect(2, 2, 3);
 
@@ -344,7 +345,7 @@ final class ReplicationTest {
             cluster.append(1, "another record at its offset");
             cluster.awaitCommitted(1, 1, 2, 3);
 
-            assertThat(atWrite.whenCommitted(1))
+            assertThat(cluster.broker(1).replica(PARTITION).whenSafe(atWrite, 1, Safety.REPLICAS))
                     .failsWithin(LIMIT)
                     .withThrowableThat()
                     .withMessageContaining("NOT_LEADER_OR_FOLLOWER");
@@ -499,7 +500,7 @@ final class ReplicationTest {
             cluster.kill(2); // as a successor, it would not fetch either
 
             CompletableFuture<Void> ended =
-                    role.whenCommitted(replaced.appendMarker(new TransactionMarker(7, (short) 1, true, 0, 2)));
+                    replaced.whenSafe(role, replaced.appendMarker(new TransactionMarker(7, (short) 1, true, 0, 2)), Safety.REPLICAS);
             cluster.elect(3, 1, 3);
 
             assertThat(ended)

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.feature.mirror.source.Source;
 import io.minikafka.broker.topic.PartitionRole;
+import io.minikafka.broker.topic.Safety;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.mirror.MirrorState;
@@ -374,7 +375,7 @@ final class CopierTest extends CopierTestBase {
         public void synced() {}
 
         @Override
-        public CompletableFuture<Void> whenCommitted(long offset) {
+        public CompletableFuture<Void> whenCommitted(long offset, Safety safety) {
             return new CompletableFuture<>();
         }
     }

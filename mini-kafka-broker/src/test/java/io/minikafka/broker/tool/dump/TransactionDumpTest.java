@@ -14,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,9 +67,8 @@ final class TransactionDumpTest {
             mirror.restartAt(5);
             mirror.append(SourceBatches.marker(5, 8, 0, false)); // its transaction began before the copy
             mirror.append(SourceBatches.at(9_000_000_000L, Batches.transactional(7, 0, 0, "open")));
-            CompletableFuture<Void> sealed = mirror.seal(true);
+            mirror.seal(true);
             test.log.flush();
-            sealed.join();
 
             Dumped dumped = Dumped.run(test.folder);
 
