@@ -170,7 +170,8 @@ public final class InternalTopicLogs implements InternalTopic {
 
         @Override
         public CompletableFuture<Void> settled() {
-            CompletableFuture<Void> safe = partition.whenSafe(role, partition.log().logEndOffset(), Safety.REPLICAS);
+            CompletableFuture<Void> safe =
+                    partition.whenSafe(role, partition.log().logEndOffset(), Safety.REPLICAS);
             if (synced != null) {
                 safe = CompletableFuture.allOf(safe, synced);
                 synced = synced.isDone() ? null : synced;

@@ -56,7 +56,7 @@ public final class BatchWriter {
             long maxSlowBytes) {
         this.maxRequestBytes = maxRequestBytes;
         this.clock = clock;
-        this.order = new WriteOrder(slowWriters, longWriter, maxSlowBytes, this::newBudget);
+        this.order = new WriteOrder(slowWriters, longWriter, maxSlowBytes);
     }
 
     /** Lets topics validate schemas. {@code lookup} is first called when one does. */
@@ -81,7 +81,7 @@ public final class BatchWriter {
     }
 
     /** Limits the size of all batches of one request after decompression. */
-    public InflateBudget newBudget() {
+    InflateBudget newBudget() {
         return new InflateBudget(
                 RecordBatch.DEFAULT_MAX_INFLATED_BYTES, maxRequestBytes, "one request (socket.request.max.bytes)");
     }

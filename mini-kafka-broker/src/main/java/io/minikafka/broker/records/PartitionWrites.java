@@ -2,9 +2,9 @@ package io.minikafka.broker.records;
 
 import io.minikafka.broker.filter.RecordCheck;
 import io.minikafka.broker.log.PartitionLog;
-import io.minikafka.broker.log.producer.AppendResult;
 import io.minikafka.broker.network.UnblockedLoops;
 import io.minikafka.broker.request.Client;
+import io.minikafka.broker.request.Exchange;
 import io.minikafka.broker.request.SlowWriteException;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
@@ -23,31 +23,47 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future.State;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * The step for one partition of a produce request, in every protocol: checks that this broker may write, appends the batches, and
- * remembers the writes that must be on the disk, or on all replicas in sync, before the response. One for each request.
+ * The writes of one produce request, in every protocol. For each element, it checks that this broker may write, and appends the batches.
+ * Then it waits until all are {@linkplain Partition#whenSafe safe}. The protocol only translates the request and the outcomes.
  *
- * <p>Threads: the one that writes, until {@link #whenSafe}.
+ * <p>A {@link SlowWriteException} interrupts {@link #write}, and {@link WriteOrder} calls it again. So all that must outlast an
+ * interruption is a field of this class: the position, the budget, and what the current part has waited for.
+ *
+ * <p>Threads: one after the other.
  */
-public final class PartitionWrites {
+public final class PartitionWrites implements WriteOrder.Writes {
+    private static final Logger LOG = LoggerFactory.getLogger(PartitionWrites.class);
+
     private final BatchWriter writer;
+    private final Exchange<?> exchange;
     private final Client client;
     private final TransactionalWrites transaction;
     private final int acks;
-    private final FormatCheck format;
-    private final int partitions;
+    private final int timeoutMs;
+    private final Request request;
+    private final WorkBudget work;
+
+    private List<? extends Element> elements; // null until the request is prepared
+    private int nextElement;
+    private List<? extends Element> parts; // of that element; null until it is split
+    private int nextPart;
+    private boolean hasPaused; // for that part, as the next two
+    private RecordCheck schemas; // null unless its topic validates schemas
+    private HandedOff handedOff; // null unless an appender thread has got it
+
+    private int partitions; // at most
     private PartitionLog gathering; // null unless syncs wait for the end of the request
-    private List<Write> pending = List.of(); // most requests of a single broker have none, and make no list
+    private List<Pending> pending = List.of(); // a request that waits for nothing makes no list
     private boolean replicated;
-    private int pausedIndex = -1;
-    private RecordCheck interrupted; // of the write that is to be repeated; null if there is none
+    private Future<?> timer; // null unless the response waits for replicas
 
-    private HandedOff handedOff; // the last write on an appender thread; null if there was none
+    private record Pending(Element part, CompletableFuture<Void> safe) {}
 
-    private record Write(int index, CompletableFuture<Void> safe) {}
-
-    private record HandedOff(int index, Partition partition, CompletableFuture<BatchWriter.Written> written) {
+    private record HandedOff(Partition partition, CompletableFuture<BatchWriter.Written> written) {
         BatchWriter.Written result() {
             try {
                 return written.join(); // it is done
@@ -57,125 +73,209 @@ public final class PartitionWrites {
         }
     }
 
-    /** What a protocol demands of batches, before they are validated. */
-    @FunctionalInterface
-    public interface FormatCheck {
-        FormatCheck NONE = (partition, batches) -> {};
+    /** A request in its protocol. */
+    public interface Request {
+        List<? extends Element> elements();
 
-        /** Throws a {@link BrokerException} that names what is wrong. */
-        void check(Partition partition, ByteBuffer batches);
-    }
+        /** Begins to create the topics that are missing. Empty if there are none. */
+        default Optional<CompletableFuture<?>> createTopics() {
+            return Optional.empty();
+        }
 
-    /** Gets the writes that may be lost. */
-    @FunctionalInterface
-    public interface Failures {
-        /** Called with the index that {@link #append} got for the write. */
-        void failed(int index, BrokerException failure);
-    }
+        /** Called on the event loop after the last append, before the response waits. */
+        default void appended() {}
 
-    /** {@code transaction} has the response of the coordinator before the first append, or is NONE */
-    public PartitionWrites(
-            BatchWriter writer,
-            Client client,
-            TransactionalWrites transaction,
-            int acks,
-            FormatCheck format,
-            int partitions) {
-        this.writer = writer;
-        this.client = client;
-        this.transaction = transaction;
-        this.acks = acks;
-        this.format = format;
-        this.partitions = partitions;
+        /** Sends the response. On any thread. */
+        void reply();
     }
 
     /**
-     * The partition to which an appender thread has written for this index. A repeated call has to use it: a new lookup could fail, and the
-     * client would be told that nothing was written.
+     * An element of a request, or a part of one. Each part gets either {@link #written} or {@link #refused}, once and in order. The methods
+     * that describe it may throw a {@link BrokerException}, which refuses it.
      */
-    public Optional<Partition> handedOff(int index) {
-        return handedOff != null && handedOff.index == index ? Optional.of(handedOff.partition) : Optional.empty();
+    public interface Element {
+        /** The size of its batches in the request. Does not throw. */
+        int bytes();
+
+        /** The highest possible number of its parts. Does not throw. */
+        default int maxParts() {
+            return 1;
+        }
+
+        /** Adds its partition, if that exists. Does not throw. */
+        void addTo(TransactionalWrites transaction);
+
+        /** One part for each partition. Called once. */
+        default List<? extends Element> split() {
+            return List.of(this);
+        }
+
+        Partition partition();
+
+        /** May check what the protocol demands of them, before they are validated. */
+        ByteBuffer batches();
+
+        void written(BatchWriter.Written batches);
+
+        void refused(BrokerException failure);
+
+        /** It was written, but may be lost. */
+        void unsafe(BrokerException failure);
+    }
+
+    /** Writes that the replicas do not have after {@code timeoutMs} fail with REQUEST_TIMED_OUT. */
+    public PartitionWrites(
+            BatchWriter writer,
+            Exchange<?> exchange,
+            TransactionalWrites transaction,
+            int acks,
+            int timeoutMs,
+            Request request) {
+        this.writer = writer;
+        this.exchange = exchange;
+        this.client = exchange.client();
+        this.transaction = transaction;
+        this.acks = acks;
+        this.timeoutMs = timeoutMs;
+        this.request = request;
+        this.work = new WorkBudget(writer.newBudget(), System::nanoTime);
+    }
+
+    /** Writes after all that the client has sent before. On its event loop. */
+    public void start() {
+        writer.order().add(exchange, this);
+    }
+
+    @Override
+    public boolean outliveClient() {
+        return acks == 0;
+    }
+
+    @Override
+    public CompletableFuture<?> prepare() {
+        elements = request.elements();
+        for (Element element : elements) {
+            partitions += element.maxParts();
+        }
+        Optional<CompletableFuture<?>> created = request.createTopics();
+        return created.isEmpty()
+                ? transaction.join(elements)
+                : created.get().thenComposeAsync(done -> transaction.join(elements), client::onLoop);
+    }
+
+    @Override
+    public Runnable write(WriteOrder.Slice slice) throws SlowWriteException {
+        work.begin(slice);
+        for (; nextElement < elements.size(); nextElement++) {
+            Element element = elements.get(nextElement);
+            work.requireTime(element.bytes());
+            if (parts == null) {
+                parts = split(element);
+                nextPart = 0;
+            }
+            for (; nextPart < parts.size(); nextPart++) {
+                write(parts.get(nextPart));
+                hasPaused = false;
+                schemas = null;
+                handedOff = null;
+            }
+            parts = null;
+        }
+        if (gathering != null) {
+            gathering.durability().startGatheredSyncs();
+        }
+        return this::respond;
+    }
+
+    private static List<? extends Element> split(Element element) {
+        try {
+            return element.split();
+        } catch (RuntimeException e) {
+            element.refused(refusal(e, null));
+            return List.of();
+        }
+    }
+
+    private void write(Element part) throws SlowWriteException {
+        Partition partition = null;
+        try {
+            // After a hand-off, a new lookup could fail, and the client would be told that nothing was written.
+            partition = handedOff != null ? handedOff.partition : part.partition();
+            part.written(handedOff != null ? handedOff.result() : append(part, partition));
+        } catch (RuntimeException e) {
+            // LEADER_NOT_AVAILABLE comes from the state of the producers itself.
+            if (partition != null
+                    && e instanceof BrokerException known
+                    && known.code() != ErrorCode.LEADER_NOT_AVAILABLE) {
+                partition.transactions().expectRetries();
+            }
+            part.refused(refusal(e, partition));
+        }
+    }
+
+    /** {@code partition} is null unless it was found. */
+    private static BrokerException refusal(RuntimeException e, Partition partition) {
+        if (e instanceof BrokerException known) {
+            return known;
+        }
+        LOG.error("A write to {} failed", partition == null ? "a topic" : partition.id(), e);
+        return new BrokerException(ErrorCode.INTERNAL_ERROR, "internal error: " + e, e);
     }
 
     /**
      * Appends all batches, or none. Waiting fetches get them when all requests are served that were read together with this one. An
      * append that may have to wait for the disk runs on an appender thread, so that only this client waits.
-     *
-     * @param index of the partition in the response
-     * @throws BrokerException that names what is wrong with the batches or with the partition
-     * @throws SlowWriteException if the call has to be repeated
      */
-    public BatchWriter.Written append(int index, Partition partition, ByteBuffer batches, WorkBudget budget)
-            throws SlowWriteException {
-        try {
-            return tryAppend(index, partition, batches, budget);
-        } catch (BrokerException e) {
-            if (e.code() != ErrorCode.LEADER_NOT_AVAILABLE) { // from the state of the producers itself
-                partition.transactions().expectRetries();
-            }
-            throw e;
-        }
-    }
-
-    private BatchWriter.Written tryAppend(int index, Partition partition, ByteBuffer batches, WorkBudget budget)
-            throws SlowWriteException {
-        if (handedOff != null && handedOff.index == index) {
-            return handedOff.result();
-        }
+    private BatchWriter.Written append(Element part, Partition partition) throws SlowWriteException {
         PartitionLog log = partition.log();
         Optional<CompletableFuture<?>> pause = log.appends.pause(client.loop());
-        if (pause.isPresent() && pausedIndex != index) { // once, or other producers could always come first
-            pausedIndex = index;
+        if (pause.isPresent() && !hasPaused) { // once, or other producers could always come first
+            hasPaused = true;
             throw SlowWriteException.forDisk(pause.get());
         }
         PartitionRole role = partition.role();
         role.requireWritable(waitsForAll(partition));
-        format.check(partition, batches);
-        RecordCheck schemas = interrupted != null && interrupted.isOf(partition)
-                ? interrupted
-                : writer.schemaCheck(client.access(), partition);
-        interrupted = null;
+        ByteBuffer batches = part.batches();
+        if (schemas == null || !schemas.isOf(partition)) {
+            schemas = writer.schemaCheck(client.access(), partition);
+        }
         if (log.durability().gatherSyncs(partitions)) {
             gathering = log;
         }
-        BatchWriter.Checked checked;
-        try {
-            checked = writer.check(partition, batches, budget, transaction, schemas);
-        } catch (SlowWriteException e) {
-            interrupted = schemas;
-            throw e;
-        }
+        BatchWriter.Checked checked = writer.check(partition, batches, work, transaction, schemas);
         if (!log.appends.mayWait(checked.stored()) && !UnblockedLoops.isOnSpareLoop(client.channel())) {
-            return append(index, checked, role, budget.isOnLoop() ? client.inFlight()::afterRead : client::onLoop);
+            return append(part, checked, role, work.isOnLoop() ? client.inFlight()::afterRead : client::onLoop);
         }
         BatchWriter.Checked detached = checked.detached(batches);
         handedOff = new HandedOff(
-                index,
-                partition,
-                CompletableFuture.supplyAsync(() -> appendLater(index, detached), log.appends.appenders()));
+                partition, CompletableFuture.supplyAsync(() -> appendLater(part, detached), log.appends.appenders()));
         throw SlowWriteException.forDisk(handedOff.written);
     }
 
     /** The broker may have lost the partition or its lease while this waited for a thread. */
-    private BatchWriter.Written appendLater(int index, BatchWriter.Checked checked) {
+    private BatchWriter.Written appendLater(Element part, BatchWriter.Checked checked) {
         PartitionRole role = checked.partition().role();
         role.requireWritable(waitsForAll(checked.partition()));
-        return append(index, checked, role, Runnable::run);
+        return append(part, checked, role, Runnable::run);
     }
 
-    private BatchWriter.Written append(int index, BatchWriter.Checked checked, PartitionRole role, Executor waker) {
+    private BatchWriter.Written append(Element part, BatchWriter.Checked checked, PartitionRole role, Executor waker) {
+        Partition partition = checked.partition();
         BatchWriter.Written written = checked.append(waker);
         if (!written.appended().duplicate()) {
             Access access = client.access();
-            writer.writers()
-                    .wrote(
-                            checked.partition().id().topic(),
-                            client.name().orElse(""),
-                            access.principal(),
-                            access.host(),
-                            written.count());
+            String name = client.name().orElse("");
+            writer.writers().wrote(partition.id().topic(), name, access.principal(), access.host(), written.count());
         }
-        addIfPending(index, checked.partition(), role, written.appended());
+        boolean waitsForReplicas = waitsForAll(partition) && partition.isReplicated();
+        Safety ofAcks = waitsForReplicas ? Safety.REPLICAS_WHILE_LEASED : Safety.POLICY;
+        CompletableFuture<Void> safe = partition.whenSafe(
+                role, written.appended().lastOffset() + 1, transaction.needSync() ? Safety.SYNC : ofAcks);
+        if (safe.state() != State.SUCCESS) {
+            pending = pending.isEmpty() ? new ArrayList<>(1) : pending;
+            pending.add(new Pending(part, safe));
+            replicated |= waitsForReplicas;
+        }
         return written;
     }
 
@@ -185,60 +285,44 @@ public final class PartitionWrites {
                 || (acks == 1 && partition.log().config().flush().syncsEachCommit());
     }
 
-    /** @param role of the partition before the write */
-    private void addIfPending(int index, Partition partition, PartitionRole role, AppendResult appended) {
-        boolean waitsForReplicas = waitsForAll(partition) && partition.isReplicated();
-        Safety safety = transaction.needSync() ? Safety.SYNC : waitsForReplicas ? Safety.REPLICAS_WHILE_LEASED : Safety.POLICY;
-        CompletableFuture<Void> safe = partition.whenSafe(role, appended.lastOffset() + 1, safety);
-        if (safe.state() != State.SUCCESS) {
-            pending = pending.isEmpty() ? new ArrayList<>() : pending;
-            pending.add(new Write(index, safe));
-            replicated |= waitsForReplicas;
+    /** With {@code acks=0} the response waits for nothing. */
+    private void respond() {
+        request.appended();
+        if (pending.isEmpty() || acks == 0) {
+            request.reply();
+            return;
         }
+        exchange.releaseAttachment();
+        if (replicated) {
+            timer = client.later(this::timeOut, TimeUnit.MILLISECONDS.toNanos(timeoutMs));
+        }
+        replyWhenSafe(0);
     }
 
-    /** To be called after the last {@link #append}. */
-    public void end() {
-        if (gathering != null) {
-            gathering.durability().startGatheredSyncs();
-        }
-    }
-
-    /** Whether the response has to wait, with {@link #whenSafe}. */
-    public boolean arePending() {
-        return !pending.isEmpty();
-    }
-
-    /**
-     * Reports the failed writes when all are safe or have failed, and then runs {@code then}. On any thread.
-     *
-     * @param timeoutMs how long to wait for replicas. Writes that are not safe then fail with REQUEST_TIMED_OUT
-     */
-    public void whenSafe(int timeoutMs, Failures failures, Runnable then) {
-        CompletableFuture<?>[] all = pending.stream().map(Write::safe).toArray(CompletableFuture<?>[]::new);
-        CompletableFuture<Void> done = CompletableFuture.allOf(all);
-        if (replicated && !done.isDone()) {
-            Future<?> timer = client.later(() -> timeOut(timeoutMs), TimeUnit.MILLISECONDS.toNanos(timeoutMs));
-            done.whenComplete((safe, failure) -> timer.cancel(false));
-        }
-        done.whenComplete((safe, anyFailure) -> {
-            for (Write write : pending) {
-                write.safe().whenComplete((one, failure) -> {
-                    if (failure != null) {
-                        failures.failed(write.index(), BrokerException.of(failure));
-                    }
-                });
+    /** Waits for one write after the other, from the one at {@code first} on. On any thread. */
+    private void replyWhenSafe(int first) {
+        for (int i = first; i < pending.size(); i++) {
+            Pending write = pending.get(i);
+            if (!write.safe.isDone()) {
+                int awaited = i;
+                write.safe.whenComplete((safe, failure) -> replyWhenSafe(awaited));
+                return;
             }
-            then.run();
-        });
+            if (write.safe.isCompletedExceptionally()) {
+                write.part.unsafe(BrokerException.of(write.safe.exceptionNow()));
+            }
+        }
+        if (timer != null) {
+            timer.cancel(false);
+        }
+        request.reply();
     }
 
-    private void timeOut(int timeoutMs) {
-        for (Write write : pending) {
-            write.safe()
-                    .completeExceptionally(BrokerException.ofElement(
-                            ErrorCode.REQUEST_TIMED_OUT,
-                            "not all replicas in sync have the records after " + timeoutMs + " ms"));
+    private void timeOut() {
+        for (Pending write : pending) {
+            write.safe.completeExceptionally(BrokerException.ofElement(
+                    ErrorCode.REQUEST_TIMED_OUT,
+                    "not all replicas in sync have the records after " + timeoutMs + " ms"));
         }
     }
 }

@@ -5,7 +5,6 @@ import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.request.EachElement;
 import io.minikafka.broker.request.Exchange;
 import io.minikafka.broker.request.Handler;
-import io.minikafka.broker.request.SlowWriteException;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.TopicRegistry;
@@ -30,8 +29,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** {@code produce}: writes batches and JSON records. Creates missing topics first if that is allowed. */
 record ProduceHandler(
@@ -42,15 +39,20 @@ record ProduceHandler(
         TransactionEntry coordinator,
         boolean autoCreate)
         implements Handler<Produce.Request, Produce.Result> {
-    private static final Logger LOG = LoggerFactory.getLogger(ProduceHandler.class);
-
-    private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
-
     @Override
     public void handle(Produce.Request request, Exchange<Produce.Result> exchange) {
         checkAcks(request);
         checkSizes(request, exchange.attachment().readableBytes());
-        writer.order().add(exchange, new Writing(request, exchange));
+        TransactionalWrites transaction = request.transaction.isEmpty()
+                ? TransactionalWrites.NONE
+                : new TransactionalWrites(
+                        exchange.client().access(),
+                        coordinator,
+                        request.transaction.get().transactionalId,
+                        TransactionVersion.V2);
+        new PartitionWrites(
+                        writer, exchange, transaction, request.acks, request.timeoutMs, new Writing(request, exchange))
+                .start();
     }
 
     private static void checkAcks(Produce.Request request) {
@@ -87,186 +89,145 @@ record ProduceHandler(
     }
 
     /** The writes of one request, and their outcomes in order. */
-    private final class Writing implements WriteOrder.Writes {
+    private final class Writing implements PartitionWrites.Request {
         private final Produce.Request request;
         private final Exchange<Produce.Result> exchange;
         private final Access access;
-        private final TransactionalWrites transaction;
         private final List<Produce.Written> written = new ArrayList<>();
-        private final PartitionWrites writes;
         private Map<String, BrokerException> notCreated = Map.of(); // by topic
-        private Map<TopicPartition, ByteBuffer> built =
-                Map.of(); // of the JSON records of the next element, not yet written
-        private int next; // element of the request
-        private int position; // of its batches in the attachment
 
         Writing(Produce.Request request, Exchange<Produce.Result> exchange) {
             this.request = request;
             this.exchange = exchange;
             this.access = exchange.client().access();
-            this.transaction = request.transaction
-                    .map(producer -> new TransactionalWrites(
-                            access, coordinator, producer.transactionalId, TransactionVersion.V2))
-                    .orElse(TransactionalWrites.NONE);
-            this.writes = new PartitionWrites(
-                    writer,
-                    exchange.client(),
-                    transaction,
-                    request.acks,
-                    PartitionWrites.FormatCheck.NONE,
-                    partitionsOf(request));
-        }
-
-        /** At most: the records of an element without a partition are spread over its topic. */
-        private static int partitionsOf(Produce.Request request) {
-            int partitions = 0;
-            for (Produce.Partition element : request.partitions) {
-                partitions +=
-                        element.partition < 0 ? element.records.map(List::size).orElse(1) : 1;
-            }
-            return partitions;
         }
 
         @Override
-        public boolean outliveClient() {
-            return request.acks == 0;
-        }
-
-        @Override
-        public CompletableFuture<?> prepare() {
+        public Optional<CompletableFuture<?>> createTopics() {
             Set<String> missing = missingTopics(access, request);
             if (missing.isEmpty()) {
-                return join();
+                return Optional.empty();
             }
             Map<String, BrokerException> failures = new ConcurrentHashMap<>();
             notCreated = failures;
-            return EachElement.all(
-                            List.copyOf(missing),
-                            topic -> topics.autoCreate(access, topic).exceptionally(failure -> {
-                                failures.put(topic, BrokerException.of(failure));
-                                return null;
-                            }))
-                    .thenComposeAsync(created -> join(), exchange.client()::onLoop);
-        }
-
-        private CompletableFuture<?> join() {
-            if (request.transaction.isEmpty()) {
-                return DONE;
-            }
-            ByteBuffer attachment = exchange.attachment().nioBuffer();
-            int begin = 0;
-            for (Produce.Partition element : request.partitions) {
-                Optional<Partition> partition =
-                        registry.find(access, AclOperation.WRITE, element.topic, element.partition);
-                if (partition.isPresent() && element.records.isPresent()) {
-                    transaction.add(partition.get(), ProducerIdAndEpoch.of(request.transaction.get()));
-                } else if (partition.isPresent()) {
-                    transaction.add(partition.get(), attachment.slice(begin, element.size));
-                }
-                begin += element.size;
-            }
-            return transaction.join();
+            return Optional.of(EachElement.all(
+                    List.copyOf(missing),
+                    topic -> topics.autoCreate(access, topic).exceptionally(failure -> {
+                        failures.put(topic, BrokerException.of(failure));
+                        return null;
+                    })));
         }
 
         @Override
-        public Runnable write(WorkBudget work) throws SlowWriteException {
+        public List<Part> elements() {
             ByteBuffer attachment = exchange.attachment().nioBuffer();
-            while (next < request.partitions.size()) {
-                Produce.Partition element = request.partitions.get(next);
-                work.requireTime(element.size);
-                write(element, attachment.slice(position, element.size), work);
-                built = Map.of();
-                position += element.size;
-                next++;
+            List<Part> elements = new ArrayList<>(request.partitions.size());
+            int begin = 0;
+            for (Produce.Partition element : request.partitions) {
+                int partition = element.partition == Produce.ANY_PARTITION ? -1 : element.partition;
+                elements.add(new Part(
+                        element, new TopicPartition(element.topic, partition), attachment.slice(begin, element.size)));
+                begin += element.size;
             }
-            writes.end();
-            return this::reply;
+            return elements;
         }
 
-        private void write(Produce.Partition element, ByteBuffer batches, WorkBudget work) throws SlowWriteException {
-            try {
+        /** With {@code acks} 0 the answer says nothing about the outcome. */
+        @Override
+        public void reply() {
+            if (request.acks == 0) {
+                written.replaceAll(part -> new Produce.Written(part.partition, -1, 0, -1, Optional.empty()));
+            }
+            exchange.reply(new Produce.Result(written));
+        }
+
+        /** An element, or those of its JSON records that go to one partition. */
+        private final class Part implements PartitionWrites.Element {
+            private final Produce.Partition element;
+            private final TopicPartition id; // the partition is -1 while the broker has to choose one
+            private ByteBuffer batches; // null once they are written, because the response may wait for long
+            private int index; // in the response
+
+            Part(Produce.Partition element, TopicPartition id, ByteBuffer batches) {
+                this.element = element;
+                this.id = id;
+                this.batches = batches;
+            }
+
+            @Override
+            public void addTo(TransactionalWrites transaction) {
+                Optional<Partition> partition = registry.find(access, AclOperation.WRITE, id.topic(), id.partition());
+                if (partition.isPresent() && element.records.isPresent()) {
+                    transaction.add(partition.get(), ProducerIdAndEpoch.of(request.transaction.get()));
+                } else if (partition.isPresent()) {
+                    transaction.add(partition.get(), batches);
+                }
+            }
+
+            @Override
+            public int bytes() {
+                return element.size;
+            }
+
+            @Override
+            public int maxParts() {
+                return element.partition < 0 ? element.records.map(List::size).orElse(1) : 1;
+            }
+
+            @Override
+            public List<Part> split() {
                 if (notCreated.containsKey(element.topic)) {
                     throw notCreated.get(element.topic);
                 }
                 TopicName.check(element.topic);
                 String topicId = registry.topicId(element.topic).orElse(TopicNames.SCHEMAS_ID);
                 TopicNames.checkNotInternal(element.topic, topicId, "write");
-                if (element.records.isPresent()) {
-                    appendRecords(element, work);
-                } else {
-                    append(new TopicPartition(element.topic, element.partition), element, batches, work);
+                if (element.records.isEmpty()) {
+                    return List.of(this);
                 }
-            } catch (BrokerException e) {
-                written.add(refused(idOf(element), element, e));
-            } catch (RuntimeException e) {
-                LOG.error("A write to {}-{} failed", element.topic, element.partition, e);
-                BrokerException failure = new BrokerException(ErrorCode.INTERNAL_ERROR, "internal error: " + e, e);
-                written.add(failed(idOf(element), failure));
+                List<Part> parts = new ArrayList<>();
+                jsonBatches
+                        .build(access, element, request.transaction)
+                        .forEach((to, built) -> parts.add(new Part(element, to, built)));
+                return parts;
             }
-        }
 
-        /** Writes the records of one element. After a {@link SlowWriteException} it goes on with the same batches. */
-        private void appendRecords(Produce.Partition element, WorkBudget work) throws SlowWriteException {
-            if (built.isEmpty()) {
-                built = jsonBatches.build(access, element, request.transaction);
+            @Override
+            public Partition partition() {
+                return registry.partition(access, AclOperation.WRITE, id, element.topicId);
             }
-            for (TopicPartition id : List.copyOf(built.keySet())) {
-                append(id, element, built.get(id), work);
-                built.remove(id);
-            }
-        }
 
-        private void append(TopicPartition id, Produce.Partition element, ByteBuffer batches, WorkBudget work)
-                throws SlowWriteException {
-            try {
-                Partition partition = writes.handedOff(written.size())
-                        .orElseGet(() -> registry.partition(access, AclOperation.WRITE, id, element.topicId));
-                BatchWriter.Written batch = writes.append(written.size(), partition, batches, work);
+            @Override
+            public ByteBuffer batches() {
+                return batches;
+            }
+
+            @Override
+            public void written(BatchWriter.Written batch) {
                 AppendResult appended = batch.appended();
+                batches = null;
+                index = written.size();
                 written.add(new Produce.Written(
                         id, appended.baseOffset(), batch.count(), appended.logAppendTimeMs(), Optional.empty()));
-            } catch (BrokerException e) {
-                written.add(refused(id, element, e));
+            }
+
+            /** The same error after the append leaves open whether the next leader has the records. */
+            @Override
+            public void refused(BrokerException failure) {
+                written.add(
+                        failure.code() == ErrorCode.NOT_LEADER_OR_FOLLOWER && element.records.isPresent()
+                                ? Produce.Written.unwritten(id, RpcError.of(failure))
+                                : failed(id, failure));
+            }
+
+            @Override
+            public void unsafe(BrokerException failure) {
+                written.set(index, failed(id, failure));
             }
         }
-
-        /** With {@code acks} 0 the answer says nothing about the outcome, and waits for nothing. */
-        private void reply() {
-            if (request.acks == 0) {
-                exchange.reply(new Produce.Result(withoutOutcome(written)));
-            } else if (!writes.arePending()) {
-                exchange.reply(new Produce.Result(written));
-            } else {
-                exchange.releaseAttachment();
-                writes.whenSafe(
-                        request.timeoutMs,
-                        (index, failure) -> written.set(index, failed(written.get(index).partition, failure)),
-                        () -> exchange.reply(new Produce.Result(written)));
-            }
-        }
-    }
-
-    /** The partition is -1 if the broker should have chosen one, but failed before. */
-    private static TopicPartition idOf(Produce.Partition element) {
-        return new TopicPartition(element.topic, element.partition == Produce.ANY_PARTITION ? -1 : element.partition);
-    }
-
-    /** A failure before the append. The same error after it leaves open whether the next leader has the records. */
-    private static Produce.Written refused(TopicPartition id, Produce.Partition element, BrokerException e) {
-        return e.code() == ErrorCode.NOT_LEADER_OR_FOLLOWER && element.records.isPresent()
-                ? Produce.Written.unwritten(id, RpcError.of(e))
-                : failed(id, e);
     }
 
     private static Produce.Written failed(TopicPartition id, BrokerException e) {
         return new Produce.Written(id, -1, 0, -1, Optional.of(RpcError.of(e)));
-    }
-
-    private static List<Produce.Written> withoutOutcome(List<Produce.Written> written) {
-        List<Produce.Written> answers = new ArrayList<>();
-        for (Produce.Written element : written) {
-            answers.add(new Produce.Written(element.partition, -1, 0, -1, Optional.empty()));
-        }
-        return answers;
     }
 }

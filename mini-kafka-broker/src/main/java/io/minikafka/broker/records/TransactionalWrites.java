@@ -24,12 +24,13 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Lets the writes of one request begin transactions. The coordinator is asked once for all partitions in which the producer
- * has no open transaction yet: first {@link #add} each partition, then {@link #join}, then write.
+ * has no open transaction yet: {@link #join} has each element {@link #add} its partition, before any is written.
  *
  * <p>Threads: one after the other, the client's event loop first.
  */
 public final class TransactionalWrites {
     private static final Logger LOG = LoggerFactory.getLogger(TransactionalWrites.class);
+    private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
 
     /** For requests without a transactional id. Transactional batches are refused. */
     public static final TransactionalWrites NONE =
@@ -81,9 +82,12 @@ public final class TransactionalWrites {
     }
 
     /** Completes when the coordinator has answered, also if it refuses. Never fails. */
-    public CompletableFuture<Void> join() {
+    CompletableFuture<Void> join(List<? extends PartitionWrites.Element> elements) {
+        if (coordinator.isPresent()) {
+            elements.forEach(element -> element.addTo(this));
+        }
         if (guards.isEmpty()) {
-            return CompletableFuture.completedFuture(null);
+            return DONE;
         }
         List<ProducerIdAndEpoch> producers = guards.values().stream()
                 .map(guard -> new ProducerIdAndEpoch(guard.producerId(), guard.producerEpoch()))
@@ -94,7 +98,7 @@ public final class TransactionalWrites {
                     ErrorCode.INVALID_PRODUCER_ID_MAPPING,
                     "one request of transactional id " + transactionalId + " has batches of " + producers
                             + "; allowed: one producer"));
-            return CompletableFuture.completedFuture(null);
+            return DONE;
         }
         TransactionSender sender = new TransactionSender(transactionalId, producers.get(0), version);
         List<TransactionPartition> partitions =
@@ -113,7 +117,7 @@ public final class TransactionalWrites {
                 .thenCompose(
                         entered -> attempts > 1 && version == TransactionVersion.V2 && renewGuards(sender.producer())
                                 ? enter(sender, partitions, attempts - 1)
-                                : CompletableFuture.completedFuture(null));
+                                : DONE);
     }
 
     /** Returns whether a marker has outdated one of them. */

@@ -12,47 +12,39 @@ import java.util.function.LongSupplier;
  *
  * <p>Threads: the one that writes now.
  */
-public final class WorkBudget {
+final class WorkBudget {
     /** An element takes as long as so many bytes. */
     private static final int ELEMENT_BYTES = 4 << 10;
 
     private static final int FEW_ELEMENTS = 16;
 
     private final LongSupplier nanoTime;
-    private final boolean onLoop;
-    private final InflateBudget budget;
     private final InflateBudget ofRequest;
+    private InflateBudget budget;
+    private boolean onLoop;
     private long begunNanos;
     private long onLoopBytes;
     private int elements; // on the event loop
 
-    private WorkBudget(boolean onLoop, InflateBudget budget, InflateBudget ofRequest, LongSupplier nanoTime) {
+    /** {@code ofRequest} limits the whole request. */
+    WorkBudget(InflateBudget ofRequest, LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
-        this.onLoop = onLoop;
-        this.budget = budget;
         this.ofRequest = ofRequest;
+        this.budget = ofRequest.totalBytes() <= Cost.MAX_INLINE_INFLATED_BYTES
+                ? ofRequest
+                : new InflateBudget(
+                        RecordBatch.DEFAULT_MAX_INFLATED_BYTES, Cost.MAX_INLINE_INFLATED_BYTES, "an event loop");
     }
 
-    /** @param ofRequest limits the whole request */
-    static WorkBudget onLoop(InflateBudget ofRequest) {
-        return onLoop(ofRequest, System::nanoTime);
-    }
-
-    static WorkBudget onLoop(InflateBudget ofRequest, LongSupplier nanoTime) {
-        boolean isSmall = ofRequest.totalBytes() <= Cost.MAX_INLINE_INFLATED_BYTES;
-        InflateBudget inline = new InflateBudget(
-                RecordBatch.DEFAULT_MAX_INFLATED_BYTES, Cost.MAX_INLINE_INFLATED_BYTES, "an event loop");
-        return new WorkBudget(true, isSmall ? ofRequest : inline, ofRequest, nanoTime);
-    }
-
-    /** The event loop has time for the request again, but what it has decompressed still counts. */
-    WorkBudget afterWait() {
-        return new WorkBudget(true, budget, ofRequest, nanoTime);
-    }
-
-    /** The budget of each time slice on the thread for offloaded writes. */
-    WorkBudget offloaded() {
-        return new WorkBudget(false, ofRequest, ofRequest, nanoTime);
+    /** The request has time again, but what it has decompressed still counts. */
+    void begin(WriteOrder.Slice slice) {
+        onLoop = slice == WriteOrder.Slice.INLINE;
+        onLoopBytes = 0;
+        elements = 0;
+        if (!onLoop) {
+            budget = ofRequest;
+            begunNanos = nanoTime.getAsLong();
+        }
     }
 
     /** Whether the event loop has decompressed its part, so that the thread for offloaded writes has to do the rest. */
@@ -60,16 +52,12 @@ public final class WorkBudget {
         return budget != ofRequest && budget.isSpent();
     }
 
-    public boolean isOnLoop() {
+    boolean isOnLoop() {
         return onLoop;
     }
 
     InflateBudget budget() {
         return budget;
-    }
-
-    void begin() {
-        begunNanos = nanoTime.getAsLong();
     }
 
     /**
@@ -78,7 +66,7 @@ public final class WorkBudget {
      * @param bytes of its batches
      * @throws SlowWriteException if the budget is spent
      */
-    public void requireTime(int bytes) throws SlowWriteException {
+    void requireTime(int bytes) throws SlowWriteException {
         if (onLoop ? isLongOnLoop(bytes) : nanoTime.getAsLong() - begunNanos > Cost.OFFLOADED_SLICE_NANOS) {
             throw new SlowWriteException();
         }

@@ -8,12 +8,10 @@ import io.minikafka.broker.request.Exchange;
 import io.minikafka.broker.request.SlowWriteException;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
-import io.minikafka.common.record.InflateBudget;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,13 +24,19 @@ import org.slf4j.LoggerFactory;
  */
 public final class WriteOrder {
     private static final Logger LOG = LoggerFactory.getLogger(WriteOrder.class);
+    private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
 
     /** The best compression makes about a megabyte a second. */
     private static final int MAX_NANOS_PER_BYTE = 1000;
 
     private final OffloadQueue writer;
     private final Budget queuedBytes; // of the requests that wait for the thread for offloaded writes
-    private final Supplier<InflateBudget> budgets;
+
+    /** Where writes run. After an offloaded slice, a request has no inline one. */
+    public enum Slice {
+        INLINE,
+        OFFLOADED
+    }
 
     /** The writes of one request. */
     public interface Writes {
@@ -47,23 +51,17 @@ public final class WriteOrder {
          *
          * @throws SlowWriteException if it must be called again: on the thread for offloaded writes, or after what it awaits
          */
-        Runnable write(WorkBudget work) throws SlowWriteException;
+        Runnable write(Slice slice) throws SlowWriteException;
     }
 
     /**
      * @param writers have one thread each
      * @param longWriter has another one, for clients whose writes take very long
      * @param maxQueuedBytes of the requests that may wait for them. Others need the rest of the memory
-     * @param budgets limit what the batches of one request may inflate to
      */
-    WriteOrder(
-            List<? extends Executor> writers,
-            Executor longWriter,
-            long maxQueuedBytes,
-            Supplier<InflateBudget> budgets) {
+    WriteOrder(List<? extends Executor> writers, Executor longWriter, long maxQueuedBytes) {
         this.writer = new OffloadQueue(writers, longWriter, LoopShare::writeCost);
         this.queuedBytes = new Budget(maxQueuedBytes);
-        this.budgets = budgets;
     }
 
     /** Writes after all that the client has sent before. */
@@ -75,50 +73,43 @@ public final class WriteOrder {
 
     /** The future completes when the next writes of the client may follow. */
     private CompletableFuture<?> prepareThenWrite(Exchange<?> exchange, Writes writes, long bytes) {
-        if (isUnwanted(exchange, writes)) {
+        if (!exchange.client().isOpen() && !writes.outliveClient()) {
             exchange.abandon();
-            return CompletableFuture.completedFuture(null);
+            return DONE;
         }
         CompletableFuture<?> prepared;
         try {
             prepared = writes.prepare();
         } catch (Throwable t) { // errors too: those behind it continue
             failure(exchange, t).run();
-            return CompletableFuture.completedFuture(null);
+            return DONE;
         }
-        WorkBudget work = WorkBudget.onLoop(budgets.get());
-        return prepared.isDone()
-                ? write(exchange, writes, work, bytes)
-                : writeAfter(prepared, exchange, writes, work, bytes);
+        return prepared.isDone() ? write(exchange, writes, bytes) : writeAfter(prepared, exchange, writes, bytes);
     }
 
     private CompletableFuture<?> writeAfter(
-            CompletableFuture<?> awaited, Exchange<?> exchange, Writes writes, WorkBudget work, long bytes) {
+            CompletableFuture<?> awaited, Exchange<?> exchange, Writes writes, long bytes) {
         return awaited.handle((done, failure) -> done)
-                .thenComposeAsync(done -> write(exchange, writes, work.afterWait(), bytes), exchange.client()::later);
+                .thenComposeAsync(done -> write(exchange, writes, bytes), exchange.client()::later);
     }
 
-    private static boolean isUnwanted(Exchange<?> exchange, Writes writes) {
-        return !exchange.client().isOpen() && !writes.outliveClient();
-    }
-
-    private CompletableFuture<?> write(Exchange<?> exchange, Writes writes, WorkBudget work, long bytes) {
+    private CompletableFuture<?> write(Exchange<?> exchange, Writes writes, long bytes) {
         try {
-            writes.write(work).run();
+            writes.write(Slice.INLINE).run();
         } catch (SlowWriteException e) {
             if (e.isForDisk() && !exchange.client().isBroker()) { // another broker writes for many clients
                 exchange.client().inFlight().holdUntilWritten();
             }
             return e.awaited().isPresent()
-                    ? writeAfter(e.awaited().get(), exchange, writes, work, bytes)
-                    : offload(exchange, writes, work.offloaded(), bytes);
+                    ? writeAfter(e.awaited().get(), exchange, writes, bytes)
+                    : offload(exchange, writes, bytes);
         } catch (Throwable t) { // errors too: those behind it continue
             failure(exchange, t).run();
         }
-        return CompletableFuture.completedFuture(null);
+        return DONE;
     }
 
-    private CompletableFuture<?> offload(Exchange<?> exchange, Writes writes, WorkBudget work, long bytes) {
+    private CompletableFuture<?> offload(Exchange<?> exchange, Writes writes, long bytes) {
         long counted = Math.min(bytes, queuedBytes.limit() / 2); // very large ones have memory of their own
         long before = queuedBytes.add(counted) - counted;
         CompletableFuture<Void> written = new CompletableFuture<>();
@@ -132,7 +123,7 @@ public final class WriteOrder {
             written.complete(null);
         } else {
             exchange.client().loopShare().writeCost().expect(bytes * MAX_NANOS_PER_BYTE);
-            resumeLater(exchange, writes, work, written);
+            resumeLater(exchange, writes, written);
         }
         return written.thenRun(() -> queuedBytes.add(-counted));
     }
@@ -146,25 +137,22 @@ public final class WriteOrder {
         return () -> exchange.fail(BrokerException.of(t));
     }
 
-    private void resumeLater(Exchange<?> exchange, Writes writes, WorkBudget work, CompletableFuture<Void> written) {
+    private void resumeLater(Exchange<?> exchange, Writes writes, CompletableFuture<Void> written) {
         exchange.beginWaiting();
         try {
-            writer.of(exchange.client().loopShare()).execute(() -> resume(exchange, writes, work, written));
+            writer.of(exchange.client().loopShare()).execute(() -> resume(exchange, writes, written));
         } catch (RejectedExecutionException e) {
             refuse(exchange, "100,000 writes wait already until batches are compressed, or the broker stops", e);
             written.complete(null);
         }
     }
 
-    private void resume(Exchange<?> exchange, Writes writes, WorkBudget work, CompletableFuture<Void> written) {
+    private void resume(Exchange<?> exchange, Writes writes, CompletableFuture<Void> written) {
         Runnable response;
         try {
-            work.begin();
-            response = writes.outliveClient() || exchange.endWaiting() ? writes.write(work) : () -> {};
+            response = writes.outliveClient() || exchange.endWaiting() ? writes.write(Slice.OFFLOADED) : () -> {};
         } catch (SlowWriteException e) {
-            e.awaited()
-                    .orElseGet(() -> CompletableFuture.completedFuture(null))
-                    .whenComplete((done, failure) -> resumeLater(exchange, writes, work, written));
+            e.awaited().orElse(DONE).whenComplete((done, failure) -> resumeLater(exchange, writes, written));
             return;
         } catch (Throwable t) { // errors too: memory that ran out for one request is there for the next
             response = failure(exchange, t);

@@ -208,20 +208,12 @@ public final class Partition {
 
     /** Appends validated batches, writes their offsets into the headers in place, and wakes the waiting fetches. */
     public AppendResult append(ByteBuffer batches) {
-        return append(batches, Runnable::run);
+        return append(batches, Runnable::run, List.of());
     }
 
     /**
-     * The same, but {@code waker} runs the task that wakes the waiting fetches. If it runs later, they get several appends
-     * together. If the append waits for an fsync, they get it after that.
-     */
-    public AppendResult append(ByteBuffer batches, Executor waker) {
-        return append(batches, waker, List.of());
-    }
-
-    /**
-     * The same. A batch that begins a transaction needs a guard that {@link LogTransactions#guard} gave before the coordinator was
-     * asked.
+     * The same, but {@code waker} runs the task that wakes the waiting fetches. If it runs later, they get several appends together. A
+     * batch that begins a transaction needs a guard that {@link LogTransactions#guard} gave before the coordinator was asked.
      *
      * @throws BrokerException INVALID_PRODUCER_EPOCH for an old epoch, CONCURRENT_TRANSACTIONS if the transaction has ended
      *     since then, INVALID_TXN_STATE for a batch without transaction while one is open

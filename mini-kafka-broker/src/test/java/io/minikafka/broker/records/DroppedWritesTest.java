@@ -12,7 +12,6 @@ import io.minikafka.broker.request.SlowWriteException;
 import io.minikafka.broker.stats.RequestStats;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
-import io.minikafka.common.record.InflateBudget;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.ArrayDeque;
@@ -29,8 +28,7 @@ final class DroppedWritesTest {
     private final Client client = Client.ofConnection(channel, TestPeer.of(channel), Client.Notifier.NONE);
     private final RequestStats stats = new RequestStats(System::nanoTime);
     private final Deque<Runnable> slowWriter = new ArrayDeque<>();
-    private final WriteOrder order =
-            new WriteOrder(List.of(slowWriter::add), slowWriter::add, 1000, () -> new InflateBudget(1, 1, "test"));
+    private final WriteOrder order = new WriteOrder(List.of(slowWriter::add), slowWriter::add, 1000);
     private final List<String> events = new ArrayList<>();
 
     private void add(int acks) {
@@ -65,8 +63,8 @@ final class DroppedWritesTest {
             }
 
             @Override
-            public Runnable write(WorkBudget work) throws SlowWriteException {
-                if (work.isOnLoop()) {
+            public Runnable write(WriteOrder.Slice slice) throws SlowWriteException {
+                if (slice == WriteOrder.Slice.INLINE) {
                     throw new SlowWriteException();
                 }
                 return () -> exchange.reply("written");

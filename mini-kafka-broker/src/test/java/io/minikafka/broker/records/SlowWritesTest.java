@@ -13,7 +13,6 @@ import io.minikafka.broker.request.SlowWriteException;
 import io.minikafka.broker.stats.RequestStats;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
-import io.minikafka.common.record.InflateBudget;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.ArrayDeque;
@@ -31,8 +30,7 @@ final class SlowWritesTest {
 
     private final Deque<Runnable> writer = new ArrayDeque<>();
     private final Deque<Runnable> longWriter = new ArrayDeque<>();
-    private final WriteOrder order =
-            new WriteOrder(List.of(writer::add), longWriter::add, MAX_BYTES, () -> new InflateBudget(1, 1, "test"));
+    private final WriteOrder order = new WriteOrder(List.of(writer::add), longWriter::add, MAX_BYTES);
     private final RequestStats stats = new RequestStats(System::nanoTime);
     private final List<Object> answers = new ArrayList<>();
 
@@ -60,8 +58,8 @@ final class SlowWritesTest {
             }
 
             @Override
-            public Runnable write(WorkBudget work) throws SlowWriteException {
-                if (work.isOnLoop()) {
+            public Runnable write(WriteOrder.Slice slice) throws SlowWriteException {
+                if (slice == WriteOrder.Slice.INLINE) {
                     throw new SlowWriteException();
                 }
                 return () -> exchange.reply("written");

@@ -12,13 +12,14 @@ import org.junit.jupiter.api.Test;
 /** What an event loop writes at once. The thread for slow writes does the rest. */
 final class WorkBudgetTest {
     private long nowNanos;
-    private final WorkBudget work = WorkBudget.onLoop(new InflateBudget(1, 1, "test"), () -> nowNanos);
+    private final WorkBudget work = new WorkBudget(new InflateBudget(1, 1, "test"), () -> nowNanos);
 
     private int elements(int bytes) {
         return elements(bytes, 0);
     }
 
     private int elements(int bytes, int microsForEach) {
+        work.begin(WriteOrder.Slice.INLINE);
         for (int i = 0; ; i++) {
             try {
                 work.requireTime(bytes);
@@ -47,10 +48,10 @@ final class WorkBudgetTest {
 
     @Test
     void theOtherThreadHasTimeForAll() {
+        work.begin(WriteOrder.Slice.INLINE);
         assertThatThrownBy(() -> work.requireTime(100 << 20)).isInstanceOf(SlowWriteException.class);
-        WorkBudget offloaded = work.offloaded();
-        offloaded.begin();
+        work.begin(WriteOrder.Slice.OFFLOADED);
 
-        assertThatCode(() -> offloaded.requireTime(100 << 20)).doesNotThrowAnyException();
+        assertThatCode(() -> work.requireTime(100 << 20)).doesNotThrowAnyException();
     }
 }

@@ -5,14 +5,10 @@ import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaHandlers;
 import io.minikafka.broker.kafka.NamedLeaders;
-import io.minikafka.broker.log.producer.AppendResult;
 import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.records.BatchWriter;
 import io.minikafka.broker.records.PartitionWrites;
 import io.minikafka.broker.records.TransactionalWrites;
-import io.minikafka.broker.records.WorkBudget;
-import io.minikafka.broker.records.WriteOrder;
-import io.minikafka.broker.request.SlowWriteException;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.stats.RequestStats;
 import io.minikafka.broker.topic.Partition;
@@ -34,17 +30,12 @@ import io.minikafka.wire.message.ProduceResponse.PartitionProduceResponse;
 import io.minikafka.wire.message.ProduceResponse.TopicProduceResponse;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.function.BiFunction;
 
 /** Produce: writes the batches of a request from where they lie in its frame. */
 public record ProduceApi(TopicRegistry topics, BatchWriter writer, TransactionEntry coordinator, int batchingPauseMs) {
-    private static final Logger LOG = LoggerFactory.getLogger(ProduceApi.class);
-
     /** From this version on topics have ids instead of names. */
     private static final int TOPIC_IDS = 13;
 
@@ -52,8 +43,6 @@ public record ProduceApi(TopicRegistry topics, BatchWriter writer, TransactionEn
     private static final int TRANSACTION_V2 = 12;
 
     private static final int ACKS_ALL = -1;
-
-    private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
 
     public void addTo(KafkaHandlers handlers) {
         RequestStats stats = handlers.dispatcher().requests();
@@ -71,22 +60,30 @@ public record ProduceApi(TopicRegistry topics, BatchWriter writer, TransactionEn
                     ErrorCode.INVALID_REQUIRED_ACKS, "acks is " + request.acks + "; allowed: 0, 1 or -1 for all");
         }
         call.turn().setSmallBatches(BatchingPause.smallBatches(request));
-        writer.order().add(call.exchange(), new Writing(request, call, stats));
+        TransactionVersion version = call.version() < TRANSACTION_V2 ? TransactionVersion.V1 : TransactionVersion.V2;
+        TransactionalWrites transaction = request.transactionalId == null
+                ? TransactionalWrites.NONE
+                : new TransactionalWrites(call.client().access(), coordinator, request.transactionalId, version);
+        int timeoutMs = Math.max(0, request.timeoutMs);
+        new PartitionWrites(
+                        writer,
+                        call.exchange(),
+                        transaction,
+                        request.acks,
+                        timeoutMs,
+                        new Writing(request, call, stats))
+                .start();
     }
 
     private static ProduceResponse failed(
             ProduceRequest request, KafkaCall<ProduceResponse> call, BrokerException failure) {
-        return response(request, (topic, data) -> failed(data.index, call, failure));
-    }
-
-    /** Makes the answer for one partition. */
-    private interface PartitionAnswer<X extends Exception> {
-        PartitionProduceResponse of(TopicProduceData topic, PartitionProduceData data) throws X;
+        return response(request, (topic, data) -> fail(new PartitionProduceResponse(), call, failure));
     }
 
     /** An answer with an element for each partition of the request. */
-    private static <X extends Exception> ProduceResponse response(ProduceRequest request, PartitionAnswer<X> partition)
-            throws X {
+    private static ProduceResponse response(
+            ProduceRequest request,
+            BiFunction<TopicProduceData, PartitionProduceData, PartitionProduceResponse> partition) {
         ProduceResponse response = new ProduceResponse();
         response.responses = new ArrayList<>(request.topicData.size());
         for (TopicProduceData topic : request.topicData) {
@@ -95,24 +92,21 @@ public record ProduceApi(TopicRegistry topics, BatchWriter writer, TransactionEn
             answer.topicId = topic.topicId;
             answer.partitionResponses = new ArrayList<>(topic.partitionData.size());
             for (PartitionProduceData data : topic.partitionData) {
-                answer.partitionResponses.add(partition.of(topic, data));
+                PartitionProduceResponse element = partition.apply(topic, data);
+                element.index = data.index;
+                answer.partitionResponses.add(element);
             }
             response.responses.add(answer);
         }
         return response;
     }
 
-    private static PartitionProduceResponse failed(int index, KafkaCall<?> call, BrokerException failure) {
-        PartitionProduceResponse answer = new PartitionProduceResponse();
-        answer.index = index;
-        fail(answer, call, failure);
-        return answer;
-    }
-
-    private static void fail(PartitionProduceResponse answer, KafkaCall<?> call, BrokerException failure) {
+    private static PartitionProduceResponse fail(
+            PartitionProduceResponse answer, KafkaCall<?> call, BrokerException failure) {
         answer.errorCode = call.code(failure.code());
         answer.errorMessage = failure.getMessage();
         answer.baseOffset = -1;
+        return answer;
     }
 
     private static BatchIndexAndErrorMessage recordError(RecordErrorsException.RecordError error) {
@@ -147,23 +141,13 @@ public record ProduceApi(TopicRegistry topics, BatchWriter writer, TransactionEn
         }
     }
 
-    private static int partitionsOf(ProduceRequest request) {
-        int partitions = 0;
-        for (TopicProduceData topic : request.topicData) {
-            partitions += topic.partitionData.size();
-        }
-        return partitions;
-    }
-
     /** The writes of one request. */
-    private final class Writing implements WriteOrder.Writes {
+    private final class Writing implements PartitionWrites.Request {
         private final ProduceRequest request;
         private final KafkaCall<ProduceResponse> call;
         private final RequestStats stats;
         private final Access access;
-        private final TransactionalWrites transaction;
-        private final PartitionWrites writes;
-        private final List<PartitionProduceResponse> written = new ArrayList<>(); // or failed
+        private ProduceResponse response; // its elements get their outcomes in place
         private NamedLeaders leaders = NamedLeaders.NONE;
         private int recordErrors; // in the response
 
@@ -172,108 +156,30 @@ public record ProduceApi(TopicRegistry topics, BatchWriter writer, TransactionEn
             this.call = call;
             this.stats = stats;
             this.access = call.client().access();
-            this.transaction = request.transactionalId == null
-                    ? TransactionalWrites.NONE
-                    : new TransactionalWrites(
-                            access,
-                            coordinator,
-                            request.transactionalId,
-                            call.version() < TRANSACTION_V2 ? TransactionVersion.V1 : TransactionVersion.V2);
-            this.writes = new PartitionWrites(
-                    writer, call.client(), transaction, request.acks, ProduceApi::checkFormat, partitionsOf(request));
         }
 
         @Override
-        public boolean outliveClient() {
-            return request.acks == 0;
-        }
-
-        @Override
-        public CompletableFuture<?> prepare() {
-            if (request.transactionalId == null) {
-                return DONE;
-            }
-            for (TopicProduceData topic : request.topicData) {
-                for (PartitionProduceData data : topic.partitionData) {
-                    if (data.records != null) {
-                        find(topic, data.index)
-                                .ifPresent(partition -> transaction.add(partition, data.records.nioBuffer()));
-                    }
-                }
-            }
-            return transaction.join();
-        }
-
-        private Optional<Partition> find(TopicProduceData topic, int index) {
-            return call.version() < TOPIC_IDS
-                    ? topics.find(access, AclOperation.WRITE, topic.name, index)
-                    : topics.topicName(topic.topicId)
-                            .flatMap(name -> topics.find(access, AclOperation.WRITE, name, index));
-        }
-
-        @Override
-        public Runnable write(WorkBudget work) throws SlowWriteException {
-            Iterator<PartitionProduceResponse> before = List.copyOf(written).iterator();
-            ProduceResponse response = response(request, (topic, data) -> {
-                if (before.hasNext()) {
-                    return before.next();
-                }
-                work.requireTime(data.records == null ? 0 : data.records.readableBytes());
-                PartitionProduceResponse answer = write(topic, data, work);
-                written.add(answer);
-                return answer;
+        public List<Part> elements() {
+            List<Part> parts = new ArrayList<>(request.topicData.size());
+            response = response(request, (topic, data) -> {
+                parts.add(new Part(topic, data));
+                return parts.getLast().answer;
             });
-            writes.end();
-            response.nodeEndpoints = leaders.endpoints(ProduceApi::endpoint);
-            return () -> reply(response);
+            return parts;
         }
 
-        private void reply(ProduceResponse response) {
+        @Override
+        public void appended() {
+            response.nodeEndpoints = leaders.endpoints(ProduceApi::endpoint);
             if (batchingPauseMs > 0 && request.acks != 0 && BatchingPause.isDue(call.turn())) {
                 response.throttleTimeMs = batchingPauseMs;
                 stats.pausedForBatching();
             }
-            if (!writes.arePending() || request.acks == 0) {
-                call.reply(response);
-            } else {
-                call.exchange().releaseAttachment();
-                writes.whenSafe(Math.max(0, request.timeoutMs), this::failed, () -> call.reply(response));
-            }
         }
 
-        private PartitionProduceResponse write(TopicProduceData topic, PartitionProduceData data, WorkBudget work)
-                throws SlowWriteException {
-            Partition partition = null;
-            try {
-                partition = writes.handedOff(written.size())
-                        .orElseGet(() -> call.version() >= TOPIC_IDS
-                                ? topics.partition(access, AclOperation.WRITE, topic.topicId, data.index)
-                                : topics.partition(access, AclOperation.WRITE, topic.name, data.index));
-                TopicNames.checkNotInternal(partition.id().topic(), partition.topicId(), "write");
-                ByteBuffer batches = data.records == null ? ByteBuffer.allocate(0) : data.records.nioBuffer();
-                AppendResult appended =
-                        writes.append(written.size(), partition, batches, work).appended();
-                PartitionProduceResponse answer = new PartitionProduceResponse();
-                answer.index = data.index;
-                answer.baseOffset = appended.baseOffset();
-                answer.logAppendTimeMs = appended.logAppendTimeMs();
-                answer.logStartOffset = partition.logStartOffset();
-                return answer;
-            } catch (BrokerException e) {
-                PartitionProduceResponse answer = ProduceApi.failed(data.index, call, e);
-                call.leaderIn(e).ifPresent(leader -> name(leader, answer));
-                if (partition != null) {
-                    answer.logStartOffset = partition.logStartOffset();
-                }
-                if (e instanceof RecordErrorsException refused) {
-                    answer.recordErrors = recordErrors(refused);
-                }
-                return answer;
-            } catch (RuntimeException e) {
-                LOG.error("A write to partition {} of {}{} failed", data.index, topic.name, topic.topicId, e);
-                return ProduceApi.failed(
-                        data.index, call, new BrokerException(ErrorCode.INTERNAL_ERROR, "internal error: " + e, e));
-            }
+        @Override
+        public void reply() {
+            call.reply(response);
         }
 
         /** The limit is for the whole response, but each batch lists one record at least. */
@@ -293,9 +199,72 @@ public record ProduceApi(TopicRegistry topics, BatchWriter writer, TransactionEn
             answer.currentLeader.leaderEpoch = named.leaderEpoch;
         }
 
-        /** The write did not get to the disk. */
-        void failed(int index, BrokerException failure) {
-            fail(written.get(index), call, failure);
+        /** One partition of the request, and its element of the response. */
+        private final class Part implements PartitionWrites.Element {
+            private final TopicProduceData topic;
+            private final PartitionProduceData data;
+            private final PartitionProduceResponse answer = new PartitionProduceResponse();
+            private Partition partition; // null unless it was found
+
+            Part(TopicProduceData topic, PartitionProduceData data) {
+                this.topic = topic;
+                this.data = data;
+            }
+
+            @Override
+            public void addTo(TransactionalWrites transaction) {
+                if (data.records != null) {
+                    (call.version() < TOPIC_IDS ? Optional.of(topic.name) : topics.topicName(topic.topicId))
+                            .flatMap(name -> topics.find(access, AclOperation.WRITE, name, data.index))
+                            .ifPresent(found -> transaction.add(found, data.records.nioBuffer()));
+                }
+            }
+
+            @Override
+            public int bytes() {
+                return data.records == null ? 0 : data.records.readableBytes();
+            }
+
+            @Override
+            public Partition partition() {
+                partition = null; // the topic may have gone since the last call
+                partition = call.version() >= TOPIC_IDS
+                        ? topics.partition(access, AclOperation.WRITE, topic.topicId, data.index)
+                        : topics.partition(access, AclOperation.WRITE, topic.name, data.index);
+                TopicNames.checkNotInternal(partition.id().topic(), partition.topicId(), "write");
+                return partition;
+            }
+
+            @Override
+            public ByteBuffer batches() {
+                ByteBuffer batches = data.records == null ? ByteBuffer.allocate(0) : data.records.nioBuffer();
+                checkFormat(partition, batches);
+                return batches;
+            }
+
+            @Override
+            public void written(BatchWriter.Written batches) {
+                answer.baseOffset = batches.appended().baseOffset();
+                answer.logAppendTimeMs = batches.appended().logAppendTimeMs();
+                answer.logStartOffset = partition.logStartOffset();
+            }
+
+            @Override
+            public void refused(BrokerException failure) {
+                fail(answer, call, failure);
+                call.leaderIn(failure).ifPresent(leader -> name(leader, answer));
+                if (partition != null) {
+                    answer.logStartOffset = partition.logStartOffset();
+                }
+                if (failure instanceof RecordErrorsException errors) {
+                    answer.recordErrors = recordErrors(errors);
+                }
+            }
+
+            @Override
+            public void unsafe(BrokerException failure) {
+                fail(answer, call, failure);
+            }
         }
     }
 }

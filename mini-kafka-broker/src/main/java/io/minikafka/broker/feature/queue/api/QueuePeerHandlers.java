@@ -2,7 +2,6 @@ package io.minikafka.broker.feature.queue.api;
 
 import io.minikafka.broker.feature.queue.Appender;
 import io.minikafka.broker.feature.queue.Queues;
-import io.minikafka.broker.records.WorkBudget;
 import io.minikafka.broker.records.WriteOrder;
 import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.Exchange;
@@ -66,8 +65,8 @@ public record QueuePeerHandlers(Supplier<Queues> queues, Appender own, WriteOrde
         }
 
         @Override
-        public Runnable write(WorkBudget work) throws SlowWriteException {
-            if (work.isOnLoop()) {
+        public Runnable write(WriteOrder.Slice slice) throws SlowWriteException {
+            if (slice == WriteOrder.Slice.INLINE) {
                 throw new SlowWriteException(); // it may have to be decompressed
             }
             try {
