@@ -311,7 +311,8 @@ final class ArchitectureTest {
                 .and()
                 .doNotHaveSimpleName("RestoredLog")
                 .should()
-                .accessTargetWhere(DescribedPredicate.describe("the target waits for an append", ArchitectureTest::waitsForAnAppend))
+                .accessTargetWhere(DescribedPredicate.describe(
+                        "the target waits for an append", ArchitectureTest::waitsForAnAppend))
                 .check(CLASSES);
     }
 

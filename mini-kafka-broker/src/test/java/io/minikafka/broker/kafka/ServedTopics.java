@@ -2,12 +2,14 @@ package io.minikafka.broker.kafka;
 
 import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.log.Batches;
+import io.minikafka.broker.log.LogContext;
 import io.minikafka.broker.log.LogManager;
-import io.minikafka.broker.log.TestLogs;
+import io.minikafka.broker.log.sync.FlushThreads;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.TopicIds;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.storage.DataFolder;
+import io.minikafka.broker.storage.DiskThreads;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.TestTopicRegistry;
@@ -16,30 +18,55 @@ import io.minikafka.broker.topic.config.InternalConfigs;
 import io.minikafka.broker.topic.config.TopicConfig;
 import io.netty.util.concurrent.ImmediateEventExecutor;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 
 /** Topics with logs in a folder, without a broker around them. Everything happens on the thread of the test, so no log is synced. */
 final class ServedTopics implements AutoCloseable {
     final FileSystem files = FileSystem.local();
     TopicRegistry registry;
     private final Path path;
+    private final Executor disk;
     private DataFolder folder;
     private LogManager logs;
     private MetadataImage image = new MetadataImage(Map.of(), 0);
     private long lastId;
 
     ServedTopics(Path path) {
+        this(path, Runnable::run);
+    }
+
+    /** With {@code disk} as the appender threads and the flush threads. */
+    ServedTopics(Path path, Executor disk) {
         this.path = path;
+        this.disk = disk;
         open();
     }
 
     private void open() {
         folder = DataFolder.open(path, 1, FileSystem.local());
-        logs = LogManager.open(folder, TestLogs.context(files, BrokerClock.system(), Runnable::run));
+        FlushThreads flush = new FlushThreads() {
+            @Override
+            public void execute(Runnable task) {
+                disk.execute(task);
+            }
+
+            @Override
+            public Future<?> schedule(Runnable task, long delayMs) {
+                return FlushThreads.NONE.schedule(task, delayMs);
+            }
+        };
+        BrokerClock clock = BrokerClock.system();
+        logs = LogManager.open(
+                folder,
+                new LogContext(files, clock, Runnable::run, Duration.ofDays(1), flush)
+                        .forBroker(clock, new DiskThreads(Runnable::run), new DiskThreads(disk)));
         registry = TestTopicRegistry.ofSingleBroker(
                 logs,
                 TopicConfig.defaults(Map.of("log.flush.policy", "os")),
@@ -56,10 +83,14 @@ final class ServedTopics implements AutoCloseable {
 
     /** Creates a topic, or gives it so many partitions. Returns its id. */
     UUID create(String name, int partitions) {
+        return create(name, partitions, Map.of());
+    }
+
+    UUID create(String name, int partitions, Map<String, String> configs) {
         Optional<TopicImage> topic = image.topic(name);
         lastId++;
         String id = topic.map(TopicImage::topicId).orElseGet(() -> TopicIds.text(new UUID(1, lastId)));
-        change(name, Optional.of(new TopicImage(name, id, partitions, 1, Map.of(), 0)));
+        change(name, Optional.of(new TopicImage(name, id, partitions, 1, configs, 0)));
         return TopicIds.uuid(id);
     }
 

@@ -499,8 +499,8 @@ final class ReplicationTest {
             cluster.altersIsr = false;
             cluster.kill(2); // as a successor, it would not fetch either
 
-            CompletableFuture<Void> ended =
-                    replaced.whenSafe(role, replaced.appendMarker(new TransactionMarker(7, (short) 1, true, 0, 2)), Safety.REPLICAS);
+            CompletableFuture<Void> ended = replaced.whenSafe(
+                    role, replaced.appendMarker(new TransactionMarker(7, (short) 1, true, 0, 2)), Safety.REPLICAS);
             cluster.elect(3, 1, 3);
 
             assertThat(ended)
