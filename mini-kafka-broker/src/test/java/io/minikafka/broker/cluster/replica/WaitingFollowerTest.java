@@ -111,8 +111,8 @@ final class WaitingFollowerTest {
             await().until(() -> leader.requests.get() > MAX_UNANSWERED);
 
             List<Runnable> wakeUps = new ArrayList<>();
-            leader.replica(ORDERS).append(Batches.batch(1000, "a"), wakeUps::add);
-            leader.replica(SECOND).append(Batches.batch(1000, "b"), wakeUps::add);
+            leader.replica(ORDERS).append(Batches.batch(1000, "a"), wakeUps::add, List.of());
+            leader.replica(SECOND).append(Batches.batch(1000, "b"), wakeUps::add, List.of());
             leader.onEventLoop(() -> wakeUps.forEach(Runnable::run));
 
             assertThat(withRecords(first)).containsExactly(ORDERS);
