@@ -12,16 +12,27 @@ import java.util.Optional;
 /** Decides whether the fsyncs of this node stay far slower than those of at least half of the running brokers. Pure. */
 final class SlowSyncs {
     /** Below this, a third copy of each record is worth more than the time. */
-    static final long MIN_MS = 50;
+    private static final long MIN_MS = 50;
 
     static final int FACTOR = 5;
 
     private final int self;
-    private final LinkDamping damping = new LinkDamping(0);
+    private final LinkDamping damping;
+    private boolean isSlow; // at the last comparison
     private Optional<SlowDisk> own = Optional.empty();
 
-    SlowSyncs(int self) {
+    /**
+     * A difference counts once it has lasted for one and a half {@code disk.timeout.ms}. If all disks slow down, the median of an idle
+     * broker follows up to six probes later, and there are five probes in that timeout.
+     */
+    SlowSyncs(int self, long diskTimeoutMs) {
         this.self = self;
+        this.damping = new LinkDamping(diskTimeoutMs * 3 / 2);
+    }
+
+    /** Also once more after a difference, or the next one would seem to have lasted since then. */
+    boolean needsComparison(long syncMs) {
+        return syncMs >= MIN_MS || isSlow || own.isPresent();
     }
 
     /** Present while the disk is slow, and for a while afterwards. */
@@ -33,7 +44,7 @@ final class SlowSyncs {
     void compare(long syncMs, Map<Integer, Long> othersMs, Collection<BrokerImage> nodes, long nowMs) {
         Map<Integer, Answer> answers = new HashMap<>();
         othersMs.forEach((id, ms) -> answers.put(id, ms * FACTOR <= syncMs ? Answer.HEALTHY : Answer.SLOW));
-        boolean isSlow = syncMs >= MIN_MS && new DiskComparison(self, answers).canOthersLead(nodes);
+        isSlow = syncMs >= MIN_MS && new DiskComparison(self, answers).canOthersLead(nodes);
         if (!damping.update(isSlow, () -> false, nowMs)) {
             own = Optional.empty();
         } else if (isSlow) {

@@ -59,7 +59,7 @@ final class StepAside {
         this.voter = voter;
         this.metadata = metadata;
         this.peers = peers;
-        this.slowSyncs = new SlowSyncs(context.brokerId());
+        this.slowSyncs = new SlowSyncs(context.brokerId(), context.disk().timeoutMs());
     }
 
     /**
@@ -81,9 +81,7 @@ final class StepAside {
             if (hang.isEmpty()) {
                 staying.succeeded(() -> {});
             }
-            if (hang.isPresent()
-                    || slowSyncs.own().isPresent()
-                    || context.disk().syncMs() >= SlowSyncs.MIN_MS) {
+            if (hang.isPresent() || slowSyncs.needsComparison(context.disk().syncMs())) {
                 comparison = compare(hang);
             }
         }

@@ -178,6 +178,10 @@ public final class DiskWatch {
         }
     }
 
+    public long timeoutMs() {
+        return TimeUnit.NANOSECONDS.toMillis(timeoutNanos);
+    }
+
     /** How long an fsync usually takes, beyond what its bytes need. It is a median, so that a few slow ones do not count. */
     public long syncMs() {
         synchronized (delays) {
