@@ -398,7 +398,7 @@ public final class Group {
     }
 
     OffsetCommit.Result commit(OffsetCommit.Request request, OffsetOrigin origin) {
-        OffsetCommit.Result result = offsets.commit(request, members, journal.first(), origin);
+        OffsetCommit.Result result = offsets.commit(request, members, journal, origin);
         if (offsets.size() > 0) {
             journal.committed();
         }

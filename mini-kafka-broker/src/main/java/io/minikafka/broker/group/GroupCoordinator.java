@@ -275,20 +275,23 @@ public final class GroupCoordinator {
                 () -> notifyMembers(groupId));
     }
 
-    public CompletableFuture<OffsetCommit.Result> commit(Access access, OffsetCommit.Request request) {
-        return commitOrRefuse(access, request, Optional.empty());
-    }
-
-    /** The same, but a member of a group that does not exist gets {@code withoutGroup} in place of UNKNOWN_MEMBER_ID. */
-    public CompletableFuture<OffsetCommit.Result> commitOrRefuse(
-            Access access, OffsetCommit.Request request, Optional<ErrorCode> withoutGroup) {
+    /**
+     * Commits offsets.
+     *
+     * @param withoutGroup what a member of a group that does not exist gets in place of UNKNOWN_MEMBER_ID
+     * @param appended runs on the owner before the commit is safe. All requests that begin afterwards are served after it
+     */
+    public CompletableFuture<OffsetCommit.Result> commit(
+            Access access, OffsetCommit.Request request, Optional<ErrorCode> withoutGroup, Runnable appended) {
         return PermittedCommits.commit(
                 access,
                 request,
                 permitted -> requests.store(access, request.groupId, permitted.partitions.size(), group -> {
                     group.requireExistsForMember(request, withoutGroup);
                     group.offsets().usedBy(access.host());
-                    return group.commit(permitted);
+                    OffsetCommit.Result result = group.commit(permitted);
+                    appended.run();
+                    return result;
                 }));
     }
 

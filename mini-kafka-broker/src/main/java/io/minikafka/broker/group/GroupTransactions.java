@@ -38,7 +38,7 @@ public final class GroupTransactions {
      *
      * @param guard what {@link #guard} gave before. Fails with CONCURRENT_TRANSACTIONS if the transaction may have
      *     ended since then
-     * @param withoutGroup as for {@link GroupCoordinator#commitOrRefuse}
+     * @param withoutGroup as for {@link GroupCoordinator#commit}
      */
     public CompletableFuture<OffsetCommit.Result> commit(
             Access access,

@@ -36,6 +36,7 @@ final class OffsetsExpiry {
     private final Consumer<Group> onChange;
     private final CoordinatorClock clock;
     private final long intervalNanos;
+    private final long loadedMs;
     private final SortedMap<String, Group> groups;
     private final DeadlineTimer alarm;
     private final IdleGroups idle;
@@ -48,6 +49,7 @@ final class OffsetsExpiry {
         this.clock = context.clock().ofBroker();
         this.intervalNanos = TimeUnit.MILLISECONDS.toNanos(
                 context.config().expiry().checkInterval().toMillis());
+        this.loadedMs = context.clock().epochMillis();
         this.groups = groups;
         this.alarm = new DeadlineTimer(clock);
     }
@@ -130,7 +132,7 @@ final class OffsetsExpiry {
     }
 
     void addIdle(List<IdleGroups.Idle> found) {
-        long lastMs = context.idleUpToMs();
+        long lastMs = GroupOffsets.withRepetitions(context.idleUpToMs(), loadedMs);
         for (Group group : groups.values()) {
             if (mayEnd(group) && group.offsets().size() > 0 && ListedGroups.lastUsedMs(group) <= lastMs) {
                 found.add(new IdleGroups.Idle(this, group, ListedGroups.lastUsedMs(group)));
@@ -168,8 +170,12 @@ final class OffsetsExpiry {
         if (mayEnd && group.journal().metadata().emptySinceMs() > lastMs) {
             return false;
         }
+        // A commit from before the group became empty was not repeated after that, or it would have been written again.
+        long upToMs = Math.max(
+                GroupOffsets.withRepetitions(lastMs, loadedMs),
+                group.journal().metadata().emptySinceMs());
         List<TopicPartition> expired = offsets.committedBy(
-                lastMs, mayEnd ? topic -> true : group.members().leftTopics(), STEP);
+                upToMs, mayEnd ? topic -> true : group.members().leftTopics(), STEP);
         if (mayEnd && expired.size() == offsets.size()) {
             group.endWithOffsets("has ended: it is empty, and its last " + expired.size() + " offsets have expired");
             return false;

@@ -15,9 +15,11 @@ import io.minikafka.common.api.ConsumerGroupHeartbeat;
 import io.minikafka.common.api.DescribeGroups;
 import io.minikafka.common.api.DescribeLag;
 import io.minikafka.common.api.ListGroups;
+import io.minikafka.common.api.OffsetCommit;
 import io.minikafka.common.api.OffsetFetch;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
@@ -37,10 +39,12 @@ public record GroupHandlers(
     public void addTo(Dispatcher dispatcher) {
         Handler<ConsumerGroupHeartbeat.Request, ConsumerGroupHeartbeat.Result> heartbeat =
                 (request, exchange) -> exchange.replyWith(groups.heartbeat(request, exchange.client()));
+        Handler<OffsetCommit.Request, OffsetCommit.Result> commit = (request, exchange) -> exchange.replyWith(
+                groups.commit(exchange.client().access(), request, Optional.empty(), exchange.earlyRelease()));
         Handler<ListGroups.Request, ListGroups.Result> list = Handler.of(this::list);
         dispatcher
                 .with(ApiMethod.CONSUMER_GROUP_HEARTBEAT, heartbeat)
-                .with(ApiMethod.OFFSET_COMMIT, Handler.of(groups::commit))
+                .with(ApiMethod.OFFSET_COMMIT, commit)
                 .with(ApiMethod.OFFSET_FETCH, Handler.<OffsetFetch.Request, OffsetFetch.Result>of(this::fetch))
                 .with(ApiMethod.LIST_GROUPS, list)
                 .with(

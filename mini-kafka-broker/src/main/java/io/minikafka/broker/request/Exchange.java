@@ -41,6 +41,7 @@ public final class Exchange<R> {
     private boolean isTranslated;
     private boolean holdsRequests;
     private boolean holdsResponses;
+    private boolean mayReleaseEarly; // its answer must not overtake that of the commit before it
     private boolean isForwarded;
     private boolean isOverQuota; // its client gets no batches now
     private boolean completed;
@@ -122,6 +123,20 @@ public final class Exchange<R> {
             client.inFlight().beginRequest();
             holdsRequests = true;
         }
+    }
+
+    /**
+     * Returns what any thread runs once the request has taken effect. From then on, the next request need not wait for the answer, and can
+     * share its sync. The event loop is woken for that only if there is a next request.
+     */
+    @SuppressWarnings("FutureReturnValueIgnored") // the answer ends the hold in any case
+    public Runnable earlyRelease() {
+        CompletableFuture<Void> applied = new CompletableFuture<>();
+        if (holdsRequests) {
+            mayReleaseEarly = true;
+            client.inFlight().onNextRequest(() -> applied.thenRun(() -> client.onLoop(this::releaseRequests)));
+        }
+        return () -> applied.complete(null);
     }
 
     /** Another thread makes a large response: until it is there, the client gets no others. */
@@ -215,7 +230,7 @@ public final class Exchange<R> {
             return;
         }
         // These answers may be long. They come no faster than another thread, or another broker, makes them.
-        if (holdsRequests || holdsResponses || isForwarded) {
+        if (holdsRequests || holdsResponses || isForwarded || mayReleaseEarly) {
             client.onLoopNow(() -> send(result, regions));
         } else {
             client.onLoop(() -> send(result, regions));
@@ -336,10 +351,14 @@ public final class Exchange<R> {
                 client.inFlight().endLargeResponse();
             }
         } finally {
-            if (holdsRequests) {
-                holdsRequests = false;
-                client.inFlight().endRequest();
-            }
+            releaseRequests();
+        }
+    }
+
+    private void releaseRequests() {
+        if (holdsRequests) {
+            holdsRequests = false;
+            client.inFlight().endRequest();
         }
     }
 

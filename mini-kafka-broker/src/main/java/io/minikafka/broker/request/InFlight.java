@@ -12,8 +12,8 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Backpressure: the requests of one client that have no response yet. The window is one request, as with Kafka's muted channels, so a
- * client cannot fill the queues of other threads. Only requests that may wait for somebody else, such as fetches, do not hold up the next
- * one. They are registered here, and end when the client disconnects or the broker stops.
+ * client cannot fill the queues of other threads. A commit holds up the next request only until it is appended. Requests that may wait for
+ * somebody else, such as fetches, do not hold it up at all. They are registered here, and end when the client disconnects or the broker stops.
  *
  * <p>Threads: the client's event loop, which {@link Client#inFlight} asserts.
  */
@@ -32,6 +32,7 @@ public final class InFlight {
     private int largeResponses; // that another thread makes
     private CompletableFuture<Void> end = NOTHING; // of all that
     private Runnable onResume = () -> {};
+    private Runnable onNextRequest; // null unless the latest request can end its hold early
     private boolean inRead;
     private long waitingBytes;
     private boolean heapAvailable = true; // for further requests that wait
@@ -48,6 +49,20 @@ public final class InFlight {
         return requests == 0 && largeResponses == 0;
     }
 
+    /** The same for a request that is waiting. It may end the hold of the one before it, see {@link Exchange#earlyRelease}. */
+    boolean makeWay() {
+        Runnable release = onNextRequest;
+        onNextRequest = null;
+        if (release != null) {
+            release.run();
+        }
+        return isOver();
+    }
+
+    void onNextRequest(Runnable release) {
+        onNextRequest = release;
+    }
+
     /** Completes when the client has the responses to all requests that hold up the next one. */
     public CompletableFuture<Void> end() {
         return end;
@@ -60,6 +75,7 @@ public final class InFlight {
 
     void endRequest() {
         requests--;
+        onNextRequest = null;
         endIfOver();
     }
 

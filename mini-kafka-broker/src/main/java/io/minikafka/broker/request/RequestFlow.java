@@ -93,7 +93,7 @@ public final class RequestFlow<F> extends ChannelInboundHandlerAdapter implement
 
     /** Of a client that has gone, only those requests are left that need no answer. */
     private boolean mayServe() {
-        return client.inFlight().isOver() && (gone || mayRead());
+        return client.inFlight().makeWay() && (gone || mayRead());
     }
 
     /** While a request is served, the broker reads on, or it would not notice that the client disconnects. */

@@ -192,7 +192,7 @@ public final class GroupHarness {
     }
 
     public List<Optional<ErrorCode>> commit(OffsetCommit.Request request) {
-        return outcome(coordinator.commit(Access.BROKER, request)).partitions.stream()
+        return outcome(coordinator.commit(Access.BROKER, request, Optional.empty(), () -> {})).partitions.stream()
                 .map(element -> element.error.map(error -> error.code))
                 .toList();
     }

@@ -110,7 +110,10 @@ final class GroupMemoryTest {
         Access ofMember = new Access("User:ann", harness.joined("a").connection.host, Authorizer.OFF);
 
         OffsetCommit.Request commit = new OffsetCommit.Request(GroupHarness.GROUP, "a", 1, List.of(element));
-        assertThat(harness.coordinator.commit(ofMember, commit).join().firstError())
+        assertThat(harness.coordinator
+                        .commit(ofMember, commit, Optional.empty(), () -> {})
+                        .join()
+                        .firstError())
                 .isEmpty();
         assertThat(harness.commit(new OffsetCommit.Request("made-up-0", "", -1, List.of(element))))
                 .as("a commit that takes no more memory")
@@ -134,7 +137,7 @@ final class GroupMemoryTest {
                                     (short) 0,
                                     harness.coordinator.transactions.guard(i),
                                     Optional.empty())
-                            : harness.coordinator.commit(access, commit))
+                            : harness.coordinator.commit(access, commit, Optional.empty(), () -> {}))
                     .join();
         }
         join(harness, host, "large", 5_000);
@@ -154,7 +157,7 @@ final class GroupMemoryTest {
         List<OffsetCommit.Partition> offsets = List.of(new OffsetCommit.Partition(order(0), Optional.empty(), 1, ""));
         int idle = 0;
         while (harness.coordinator
-                .commit(access, new OffsetCommit.Request("idle-" + idle, "", -1, offsets))
+                .commit(access, new OffsetCommit.Request("idle-" + idle, "", -1, offsets), Optional.empty(), () -> {})
                 .join()
                 .firstError()
                 .isEmpty()) {
@@ -167,7 +170,11 @@ final class GroupMemoryTest {
         member.join();
 
         assertThat(harness.coordinator
-                        .commit(access, new OffsetCommit.Request(GroupHarness.GROUP, "m", member.epoch, offsets))
+                        .commit(
+                                access,
+                                new OffsetCommit.Request(GroupHarness.GROUP, "m", member.epoch, offsets),
+                                Optional.empty(),
+                                () -> {})
                         .join()
                         .firstError())
                 .isEmpty();

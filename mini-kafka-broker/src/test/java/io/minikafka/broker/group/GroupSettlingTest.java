@@ -25,7 +25,9 @@ final class GroupSettlingTest {
         return harness.coordinator.commit(
                 Access.BROKER,
                 new OffsetCommit.Request(
-                        GROUP, "", -1, List.of(new OffsetCommit.Partition(order(0), Optional.empty(), offset, ""))));
+                        GROUP, "", -1, List.of(new OffsetCommit.Partition(order(0), Optional.empty(), offset, ""))),
+                Optional.empty(),
+                () -> {});
     }
 
     private CompletableFuture<OffsetFetch.Result> fetch() {
@@ -42,6 +44,19 @@ final class GroupSettlingTest {
         assertThat(commit).isNotDone();
         synced.complete(null);
         assertThat(commit).isCompleted();
+    }
+
+    @Test
+    void aRepeatedCommitIsNotWrittenButWaitsForTheFirstOne() {
+        harness.store.settleWith(synced);
+        assertThat(commit(7)).isNotDone();
+
+        CompletableFuture<OffsetCommit.Result> repeated = commit(7);
+
+        assertThat(harness.store.appends()).isEqualTo(1);
+        assertThat(repeated).isNotDone();
+        synced.complete(null);
+        assertThat(repeated).isCompleted();
     }
 
     @Test
@@ -110,7 +125,8 @@ final class GroupSettlingTest {
     void aRefusalWaitsForNothing() {
         harness.store.settleWith(synced);
 
-        assertThat(harness.coordinator.commit(Access.BROKER, new OffsetCommit.Request(" ", "", -1, List.of())))
+        assertThat(harness.coordinator.commit(
+                        Access.BROKER, new OffsetCommit.Request(" ", "", -1, List.of()), Optional.empty(), () -> {}))
                 .isCompletedExceptionally();
     }
 }

@@ -56,6 +56,38 @@ final class OffsetsExpiryTest {
     }
 
     @Test
+    void unchangedCommitsAreWrittenTwiceAnHour() {
+        harness.commit("", -1, 5, order(0));
+        int before = harness.store.appends();
+
+        for (int i = 0; i < 720; i++) {
+            harness.clock.advanceMs(5_000);
+            harness.commit("", -1, 5, order(0));
+        }
+
+        assertThat(harness.store.appends() - before).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void retentionBeginsAtARepeatedCommitThatWasNotWritten(boolean restarts) {
+        harness.clock.advanceMs(3 * CHECK_MS - harness.clock.millis() % (3 * CHECK_MS));
+        harness.commit("", -1, 5, order(0));
+        int appends = harness.store.appends();
+        harness.clock.advanceMs(2 * CHECK_MS);
+        harness.commit("", -1, 5, order(0));
+        assertThat(harness.store.appends()).isEqualTo(appends);
+        if (restarts) {
+            harness.restart();
+        }
+
+        harness.clock.advanceMs(RETENTION_MS - 1);
+        assertThat(isThere(0)).isTrue();
+        harness.clock.advanceMs(CHECK_MS);
+        assertThat(isGone(0)).isTrue();
+    }
+
+    @Test
     void offsetsOfASubscribedTopicNeverExpire() {
         TestMember a = harness.member("a");
         a.sessionTimeoutMs = LONG_SESSION_MS;
@@ -440,7 +472,11 @@ final class OffsetsExpiryTest {
     private void commit(String group, TopicPartition partition) {
         OffsetCommit.Partition element = new OffsetCommit.Partition(partition, Optional.empty(), 5, "");
         harness.coordinator
-                .commit(Access.BROKER, new OffsetCommit.Request(group, "", -1, List.of(element)))
+                .commit(
+                        Access.BROKER,
+                        new OffsetCommit.Request(group, "", -1, List.of(element)),
+                        Optional.empty(),
+                        () -> {})
                 .join();
     }
 

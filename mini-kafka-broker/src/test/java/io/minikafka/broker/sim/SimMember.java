@@ -127,7 +127,7 @@ final class SimMember {
         group.commitSent(partition, offset);
         Runnable committed = committed(partition, offset);
         OffsetCommit.Request request = request(partition, offset);
-        ask(coordinator -> coordinator.commit(Access.BROKER, request), answer -> {
+        ask(coordinator -> coordinator.commit(Access.BROKER, request, Optional.empty(), () -> {}), answer -> {
             if (answer.partitions.get(0).error.isEmpty()) {
                 positions.put(partition, offset);
                 committed.run();

@@ -7,6 +7,7 @@ import io.minikafka.broker.group.model.GroupTopic;
 import io.minikafka.broker.group.model.GroupTopics;
 import io.minikafka.broker.group.model.OffsetOrigin;
 import io.minikafka.broker.group.store.GroupContext;
+import io.minikafka.broker.group.store.GroupJournal;
 import io.minikafka.broker.group.store.GroupMemory;
 import io.minikafka.broker.group.store.GroupRecords;
 import io.minikafka.common.Redrive;
@@ -45,6 +46,9 @@ public final class GroupOffsets {
     /** So many offsets are copied in no time, so an idle group keeps them in an immutable map, which is smaller. */
     private static final int FEW = 16;
 
+    /** Time is divided into periods of this length. A commit that repeats one of the same period changes the time in memory only. */
+    private static final long PERIOD_MS = 1_800_000;
+
     private final String groupId;
     private final GroupContext context;
     private final Supplier<GroupTopics> topics;
@@ -68,6 +72,14 @@ public final class GroupOffsets {
         memory.set(GroupMemory.bytesOfGroup(groupId)
                 + offsets.values().stream().mapToLong(GroupMemory::bytesOf).sum()
                 + pending.values().stream().mapToLong(PendingOffsets::bytes).sum());
+    }
+
+    /**
+     * Lowers a limit for the time of commits, so that it also holds for their repetitions, which are not stored. Those before the load of
+     * the shard at {@code loadedMs} are not known.
+     */
+    public static long withRepetitions(long upToMs, long loadedMs) {
+        return upToMs >= loadedMs ? upToMs : upToMs - Math.floorMod(upToMs, PERIOD_MS) - 1;
     }
 
     /** See {@code GroupMemory.Account.usedBy}. */
@@ -213,18 +225,21 @@ public final class GroupOffsets {
     /**
      * Commits all offsets that pass the checks, or none if they cannot be written.
      *
-     * @param first records that have to be there with the first commit
+     * @param journal has the records that have to be there with the first commit
      * @param origin is stored only for mirrored topics. A copy from a mirror or a restore may be older than each growth of its topic
      */
     public OffsetCommit.Result commit(
-            OffsetCommit.Request request, Members members, List<StateRecord> first, OffsetOrigin origin) {
+            OffsetCommit.Request request, Members members, GroupJournal journal, OffsetOrigin origin) {
+        // The first commit from outside after the last member is news. Copies are always written.
+        long repeatsAfterMs = origin == OffsetOrigin.LOCAL ? journal.metadata().emptySinceMs() : Long.MAX_VALUE;
         return commit(
                 request,
                 origin,
                 members,
                 element -> members.checkCommit(request, element),
-                first,
+                journal.first(),
                 writable(),
+                repeatsAfterMs,
                 (partition, committed) -> GroupRecords.offset(groupId, partition, committed));
     }
 
@@ -253,6 +268,7 @@ public final class GroupOffsets {
                 element -> isAnonymous ? Optional.empty() : members.checkCommit(request, element),
                 first,
                 transaction.offsets(),
+                Long.MAX_VALUE,
                 (partition, committed) ->
                         GroupRecords.pendingOffset(groupId, producerId, producerEpoch, partition, committed));
         if (!transaction.offsets().isEmpty()) {
@@ -346,6 +362,7 @@ public final class GroupOffsets {
             Function<OffsetCommit.Partition, Optional<String>> memberCheck,
             List<StateRecord> first,
             Map<TopicPartition, CommittedOffset> known,
+            long repeatsAfterMs,
             BiFunction<TopicPartition, CommittedOffset, StateRecord> record) {
         long now = context.clock().epochMillis();
         List<OffsetCommit.Committed> answers = new ArrayList<>();
@@ -387,11 +404,22 @@ public final class GroupOffsets {
         if (!accepted.isEmpty()) {
             markLeft(members, request.memberEpoch);
             records.addAll(0, first);
-            context.write(records);
+            if (!accepted.entrySet().stream()
+                    .allMatch(one -> repeats(one.getValue(), known.get(one.getKey()), repeatsAfterMs))) {
+                context.write(records);
+            }
             known.putAll(accepted);
             memory.set(newBytes);
         }
         return new OffsetCommit.Result(answers);
+    }
+
+    /** The answer to a repetition still waits until the commit that it repeats is safe. {@code before} is null if there is none. */
+    private static boolean repeats(CommittedOffset commit, CommittedOffset before, long afterMs) {
+        return before != null
+                && before.commitTimeMs() > afterMs
+                && before.commitTimeMs() / PERIOD_MS == commit.commitTimeMs() / PERIOD_MS
+                && before.at(commit.commitTimeMs()).equals(commit);
     }
 
     /** Subscriptions change only with the epoch. The marks outlast the members. */

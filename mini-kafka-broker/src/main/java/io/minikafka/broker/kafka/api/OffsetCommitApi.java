@@ -87,7 +87,8 @@ record OffsetCommitApi(GroupCoordinator groups, TopicRegistry topics) {
                 partitions);
         ErrorCode withoutGroup =
                 call.version() >= GROUP_NOT_FOUND ? ErrorCode.GROUP_ID_NOT_FOUND : ErrorCode.ILLEGAL_GENERATION;
-        call.replyWith(groups.commitOrRefuse(call.client().access(), commit, Optional.of(withoutGroup)), result -> {
+        Runnable appended = call.exchange().earlyRelease();
+        call.replyWith(groups.commit(call.client().access(), commit, Optional.of(withoutGroup), appended), result -> {
             Iterator<OffsetCommit.Committed> next = result.partitions.iterator();
             return committed(
                     request,
