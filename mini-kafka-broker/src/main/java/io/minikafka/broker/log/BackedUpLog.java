@@ -71,7 +71,9 @@ public final class BackedUpLog {
             return CompletableFuture.completedFuture(null);
         }
         // The storage thread runs its tasks in order, so the checkpoint comes between these two.
-        return CompletableFuture.runAsync(this::flushAndQueueCheckpoint, log.storage())
+        return CompletableFuture.runAsync(
+                        this::flushAndQueueCheckpoint,
+                        log.context.storageSyncs().of(log.partition()))
                 .thenRunAsync(this::requireInCheckpoint, log.storage());
     }
 

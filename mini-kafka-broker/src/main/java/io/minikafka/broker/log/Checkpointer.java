@@ -3,10 +3,12 @@ package io.minikafka.broker.log;
 import io.minikafka.broker.log.loss.ReportedLosses;
 import io.minikafka.broker.log.producer.ProducerSweep;
 import io.minikafka.broker.log.sync.SharedSyncs;
+import io.minikafka.broker.storage.SideBySide;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,6 +28,7 @@ final class Checkpointer {
     private final LoggedFlushes flushes = new LoggedFlushes();
     private final FlushRotation rotation = new FlushRotation();
     private final AtomicBoolean storePending = new AtomicBoolean();
+    private CompletableFuture<Void> periodic = CompletableFuture.completedFuture(null); // for the storage thread
 
     Checkpointer(OpenLogs logs, SharedSyncs syncs, ReportedLosses losses, LogContext context) {
         this.logs = logs;
@@ -36,30 +39,55 @@ final class Checkpointer {
 
     /** Flushes all logs that have changed. */
     boolean full() {
-        return checkpoint(log -> true);
+        boolean complete = flushes.flush(begin(), log -> true);
+        return end() && complete;
     }
 
-    /** Flushes only the logs that {@link FlushRotation} chooses, and syncs the batches of the others. */
-    boolean periodic() {
-        return checkpoint(rotation.next(logs.all())::contains);
+    /**
+     * Flushes only the logs that {@link FlushRotation} chooses, and syncs the batches of the others. Many logs take several tasks of the
+     * storage thread, so that its other work goes on. Does nothing while those of the last call run, and throws if one has thrown.
+     */
+    void periodic() {
+        CompletableFuture<Void> last = periodic;
+        if (last.isDone()) {
+            Set<PartitionLog> due = rotation.next(logs.all());
+            periodic = inSteps(begin(), due);
+            last.join();
+        }
     }
 
-    private boolean checkpoint(Predicate<PartitionLog> isDue) {
+    private CompletableFuture<Void> inSteps(List<PartitionLog> left, Set<PartitionLog> due) {
+        int count = Math.min(left.size(), SideBySide.STEP);
+        flushes.flush(left.subList(0, count), due::contains);
+        if (count == left.size()) {
+            end();
+            return CompletableFuture.completedFuture(null);
+        }
+        return CompletableFuture.completedFuture(left.subList(count, left.size()))
+                .thenComposeAsync(rest -> inSteps(rest, due), context.storage());
+    }
+
+    /** Returns the logs to flush. */
+    private List<PartitionLog> begin() {
         List<ProducerSweep.Log> producers = logs.all().stream()
                 .<ProducerSweep.Log>map(log -> log.transactions()::makeRoom)
                 .toList();
         ProducerSweep.run(producers, context.producerBudget());
         losses.storeChanges();
         syncs.beforeCheckpoint();
-        boolean complete = flushes.flushChanged(logs.all(), isDue);
+        return flushes.changed(logs.all());
+    }
+
+    /** Returns whether the recovery points are stored. */
+    private boolean end() {
         syncs.afterCheckpoint();
-        return logs.storeRecoveryPoints() && complete;
+        return logs.storeRecoveryPoints();
     }
 
     /** Flushes every log before a clean stop, which removes the journal itself. */
     boolean last() {
         losses.storeChanges();
-        boolean complete = flushes.flushAll(logs.all());
+        boolean complete = flushes.flush(logs.all(), log -> true);
         return logs.storeRecoveryPoints() && complete;
     }
 

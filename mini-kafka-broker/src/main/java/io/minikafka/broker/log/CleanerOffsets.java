@@ -8,6 +8,7 @@ import io.minikafka.common.TopicPartition;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.locks.ReentrantLock;
@@ -135,16 +136,17 @@ public final class CleanerOffsets implements LogContext.ReplicaGaps {
         }
     }
 
-    /** Removes a deleted log, so that a new one with the same name is compacted from its start. */
-    void remove(TopicPartition partition) {
+    /** Removes deleted logs, so that a new one with the same name is compacted from its start. */
+    void remove(Set<TopicPartition> partitions) {
         lock.lock();
         try {
-            if (offsets.remove(partition) != null) {
+            if (partitions.stream().anyMatch(offsets::containsKey)) {
+                partitions.forEach(offsets::remove);
                 store();
             }
-            if (gaps.containsKey(partition)) {
+            if (partitions.stream().anyMatch(gaps::containsKey)) {
                 Map<TopicPartition, Long> next = new TreeMap<>(gaps);
-                next.remove(partition);
+                next.keySet().removeAll(partitions);
                 gaps = next; // the next change writes the file: an entry too many has no effect on a sound log
             }
         } finally {

@@ -10,6 +10,7 @@ import io.minikafka.broker.overload.Budget;
 import io.minikafka.broker.stats.DiskStats;
 import io.minikafka.broker.storage.DiskThreads;
 import io.minikafka.broker.storage.FileSystem;
+import io.minikafka.broker.storage.SideBySide;
 import io.minikafka.common.TopicPartition;
 import java.io.IOException;
 import java.time.Duration;
@@ -26,6 +27,7 @@ import org.slf4j.LoggerFactory;
  * @param ageClock decides what is old enough to be deleted; see {@link SteadyClock}
  * @param storage runs slow tasks: fsync, deletion, rebuilding an index. The next checkpoint or start does what it
  *     rejects
+ * @param storageSyncs runs those tasks of {@code storage} that mostly wait for fsyncs
  * @param producerIdExpiration how long a log remembers a producer that does not write to it
  * @param flush runs the fsyncs of the flush policy
  * @param afterRollFlush runs on the storage thread after a roll has moved a recovery point
@@ -40,6 +42,7 @@ public record LogContext(
         BrokerClock clock,
         InstantSource ageClock,
         Executor storage,
+        SideBySide storageSyncs,
         Duration producerIdExpiration,
         FlushThreads flush,
         Runnable afterRollFlush,
@@ -77,6 +80,7 @@ public record LogContext(
                 clock,
                 clock,
                 storage,
+                new SideBySide("log-flusher", storage),
                 producerIdExpiration,
                 flush,
                 () -> {},
@@ -96,8 +100,17 @@ public record LogContext(
 
     /** Runs a slow task of a log on the storage thread. Returns false if that takes no more tasks now. */
     boolean onStorageThread(TopicPartition partition, Runnable task) {
+        return offer(storage, partition, task);
+    }
+
+    /** The same for a task that mostly waits for fsyncs. It runs side by side with those of other logs. */
+    boolean syncSoon(TopicPartition partition, Runnable task) {
+        return offer(storageSyncs.of(partition), partition, task);
+    }
+
+    private static boolean offer(Executor executor, TopicPartition partition, Runnable task) {
         try {
-            storage.execute(() -> runAlone(partition, task));
+            executor.execute(() -> runAlone(partition, task));
             return true;
         } catch (RejectedExecutionException e) {
             LOG.debug("{}: the storage thread takes no more tasks now", partition, e);
@@ -121,6 +134,7 @@ public record LogContext(
                 clock,
                 newAgeClock,
                 storage,
+                storageSyncs,
                 producerIdExpiration,
                 flush,
                 afterRollFlush,
@@ -140,6 +154,7 @@ public record LogContext(
                 clock,
                 ageClock,
                 storage,
+                storageSyncs,
                 producerIdExpiration,
                 flush,
                 newAfterRollFlush,

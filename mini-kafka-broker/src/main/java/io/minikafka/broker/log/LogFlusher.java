@@ -102,7 +102,7 @@ final class LogFlusher {
 
     /** Flushes on the storage thread, after a roll. Does not wait. */
     void flushSoon() {
-        if (queued.compareAndSet(false, true) && !context.onStorageThread(partition, this::flushAfterRoll)) {
+        if (queued.compareAndSet(false, true) && !context.syncSoon(partition, this::flushAfterRoll)) {
             queued.set(false); // or no later roll would ask for a flush
         }
     }

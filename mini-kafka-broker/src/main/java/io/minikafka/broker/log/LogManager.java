@@ -320,7 +320,7 @@ public final class LogManager {
     public PartitionLog replaceWithEmpty(PartitionLog log, LogSpec spec) {
         TopicPartition partition = log.partition();
         forget(partition);
-        cleanerOffsets.remove(partition);
+        cleanerOffsets.remove(Set.of(partition));
         try {
             if (!logs.storeRecoveryPoints()) {
                 throw notStored();
@@ -503,6 +503,12 @@ public final class LogManager {
         folders.storeNames();
     }
 
+    /** Deletes many logs quietly, with as many fsyncs as for one. */
+    public void deleteAll(List<TopicPartition> partitions) {
+        cleanerOffsets.remove(Set.copyOf(partitions));
+        partitions.forEach(this::deleteQuietly);
+    }
+
     /** The same as {@link #deleteLog}, but a failure is only logged. */
     public void deleteQuietly(TopicPartition partition) {
         troubled.remove(partition);
@@ -523,7 +529,7 @@ public final class LogManager {
         forget(partition);
         unknown.remove(partition);
         losses.forget(partition);
-        cleanerOffsets.remove(partition);
+        cleanerOffsets.remove(Set.of(partition));
         folders.remove(partition);
         if (logs.hasStoredRecoveryPoint(partition)) {
             checkpointer.storeSoon(); // after a power cut, a new topic of this name would seem to have lost the records
@@ -544,10 +550,10 @@ public final class LogManager {
         return checkpointer.full();
     }
 
-    /** Runs a {@link Checkpointer#periodic} checkpoint, and returns whether everything was synced. */
-    public boolean periodicCheckpoint() {
+    /** Runs a {@link Checkpointer#periodic} checkpoint, or its first step. */
+    public void periodicCheckpoint() {
         folders.deleteAgain();
-        return checkpointer.periodic();
+        checkpointer.periodic();
     }
 
     /**

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Deletes records at the start of a log, for retention or for {@code deleteRecords}.
  *
- * <p>Threads: the cleaner's, which deletes segments. A mirror's may call {@link #storeStart} and {@link #restartAt}.
+ * <p>Threads: the cleaner's, which deletes segments, or one for which it waits. A mirror's may call {@link #storeStart} and {@link #restartAt}.
  */
 final class LogTrim {
     private static final Logger LOG = LoggerFactory.getLogger(LogTrim.class);
@@ -252,7 +252,7 @@ final class LogTrim {
                 && markedStart < 0
                 && (log.segmentCount() > 1 || log.logStartOffset() > 0)
                 && !log.damage().isStartUnconfirmed()) {
-            context.onStorageThread(log.partition(), () -> {
+            context.syncSoon(log.partition(), () -> {
                 try {
                     log.whileOpen(this::markStart);
                 } catch (IOException e) {

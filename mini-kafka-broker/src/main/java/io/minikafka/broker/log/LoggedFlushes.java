@@ -4,11 +4,13 @@ import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.broker.storage.SideBySide;
 import io.minikafka.common.TopicPartition;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,36 +26,37 @@ final class LoggedFlushes {
     private final Set<TopicPartition> failing = ConcurrentHashMap.newKeySet();
     private final AtomicInteger rounds = new AtomicInteger();
 
-    /** Returns whether everything in the logs is on the disk. Very many are flushed side by side: their fsyncs then share disk writes. */
-    boolean flushAll(List<PartitionLog> logs) {
-        if (logs.size() <= FEW) {
-            return flush(logs, 1, log -> true);
-        }
-        return !SideBySide.map("log-closer", SideBySide.FOR_FSYNCS, logs, this::flush)
-                .contains(false);
+    /** Leaves out most logs that have not changed. These take turns, because a flush also forgets expired producers. */
+    List<PartitionLog> changed(List<PartitionLog> logs) {
+        int turns = logs.size() / FEW + 1;
+        int turn = Math.floorMod(rounds.getAndIncrement(), turns);
+        return IntStream.range(0, logs.size())
+                .filter(i -> i % turns == turn || !logs.get(i).flusher.isUnchanged())
+                .mapToObj(logs::get)
+                .toList();
     }
 
     /**
-     * The same for the logs that have changed, but of those that are not due it only syncs the batches. Unchanged logs take turns,
-     * because a flush also forgets expired producers.
+     * Flushes the logs side by side, and returns whether all their records are on the disk. Of those that are not due it only syncs the
+     * batches. Unchanged logs need no thread.
      */
-    boolean flushChanged(List<PartitionLog> logs, Predicate<PartitionLog> isDue) {
-        return flush(logs, logs.size() / FEW + 1, isDue);
-    }
-
-    private boolean flush(List<PartitionLog> logs, int turns, Predicate<PartitionLog> isDue) {
-        int turn = Math.floorMod(rounds.getAndIncrement(), turns);
+    boolean flush(List<PartitionLog> logs, Predicate<PartitionLog> isDue) {
+        List<PartitionLog> changed = new ArrayList<>();
         boolean complete = true;
-        for (int i = 0; i < logs.size(); i++) {
-            PartitionLog log = logs.get(i);
-            if (!log.flusher.isUnchanged()) {
-                boolean flushes = isDue.test(log) || failing.contains(log.partition());
-                complete &= flushes ? flush(log) : run(log, log.flusher::syncBatches);
-            } else if (i % turns == turn) {
+        for (PartitionLog log : logs) {
+            if (log.flusher.isUnchanged()) {
                 complete &= flush(log);
+            } else {
+                changed.add(log);
             }
         }
-        return complete;
+        List<Boolean> synced = SideBySide.forFsyncs(
+                "log-flusher",
+                changed,
+                log -> isDue.test(log) || failing.contains(log.partition())
+                        ? flush(log)
+                        : run(log, log.flusher::syncBatches));
+        return complete && !synced.contains(false);
     }
 
     /** The same for one log. */

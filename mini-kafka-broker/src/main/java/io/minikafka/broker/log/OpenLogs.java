@@ -29,10 +29,12 @@ final class OpenLogs {
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<TopicPartition, PartitionLog> logs = new HashMap<>();
     private final Map<TopicPartition, FlushProgress> progress;
-    private final ReentrantLock checkpointLock = new ReentrantLock(); // guards the next three; held during file access
+    private final ReentrantLock checkpointLock = new ReentrantLock(); // guards the next five; held during file access
     private final SyncedOffsets syncedOffsets;
     private final FailureLog stores = new FailureLog();
     private volatile Map<TopicPartition, Long> stored;
+    private volatile long begunStores;
+    private long lastSuccess; // the number of a store
     private final boolean foundRecoveryPoints;
     private final boolean lostRecoveryPoints;
 
@@ -125,11 +127,17 @@ final class OpenLogs {
         return folder.lostLastWrites() && foundRecoveryPoints && !folder.isCopy();
     }
 
-    /** Writes the recovery points and the synced offsets if they are outdated. Returns false, and logs why, if that fails. */
+    /** Writes the recovery points and the synced offsets if they are outdated. Callers that wait together share one write. Returns false, and logs why, if that fails. */
     boolean storeRecoveryPoints() {
+        long earlier = begunStores; // these may not have seen the caller's change
         checkpointLock.lock();
         try {
-            return store();
+            if (lastSuccess <= earlier) {
+                long number = begunStores + 1;
+                begunStores = number;
+                lastSuccess = store() ? number : lastSuccess;
+            }
+            return lastSuccess > earlier;
         } finally {
             checkpointLock.unlock();
         }

@@ -18,6 +18,7 @@ import io.minikafka.broker.metrics.DiskMetrics;
 import io.minikafka.broker.overload.BudgetWatch.Size;
 import io.minikafka.broker.overload.BudgetWatch.Watched;
 import io.minikafka.broker.storage.DataFolder;
+import io.minikafka.broker.storage.SideBySide;
 import io.minikafka.broker.topic.HoldFinder;
 import io.minikafka.broker.topic.LogDirs;
 import io.minikafka.broker.topic.LostRecords;
@@ -159,7 +160,7 @@ final class LogsStart {
     /** No committed offset is past the end of a log that has lost records any more. In a cluster, the controller has to know first. */
     void forgetLostRecords() {
         if (local != null) {
-            logsWithLosses(false).forEach(LogsStart::forgetLostRecords);
+            SideBySide.run("log-flusher", logsWithLosses(false).toList(), LogsStart::forgetLostRecords);
         }
     }
 

@@ -2,11 +2,11 @@ package io.minikafka.broker.topic;
 
 import io.minikafka.broker.log.loss.Loss;
 import io.minikafka.broker.log.recovery.Gap;
+import io.minikafka.broker.storage.SideBySide;
 import io.minikafka.common.api.DismissLosses;
 import io.minikafka.common.api.LostOffsets;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -64,17 +64,19 @@ public record PartitionLosses(int brokerId, TopicRegistry registry, Executor exe
     }
 
     private DismissLosses.Result dismiss(Optional<Set<String>> topics) {
-        List<DismissLosses.Replica> dismissed = new ArrayList<>();
-        for (Partition replica : registry.partitions()) {
-            if (topics.isEmpty() || topics.get().contains(replica.id().topic())) {
-                List<Gap> gaps = replica.log().damage().dismissGaps();
-                List<LostOffsets> losses = describe(registry.losses().dismiss(replica.id()), gaps, replica);
-                if (!losses.isEmpty()) {
-                    dismissed.add(new DismissLosses.Replica(brokerId, replica.id(), losses));
-                }
-            }
-        }
-        dismissed.sort(Comparator.comparing(replica -> replica.partition));
-        return new DismissLosses.Result(dismissed);
+        List<Partition> replicas = registry.partitions().stream()
+                .filter(replica ->
+                        topics.isEmpty() || topics.get().contains(replica.id().topic()))
+                .sorted(Comparator.comparing(Partition::id))
+                .toList();
+        return new DismissLosses.Result(SideBySide.forFsyncs("log-trimmer", replicas, this::dismiss).stream()
+                .filter(replica -> !replica.losses.isEmpty())
+                .toList());
+    }
+
+    private DismissLosses.Replica dismiss(Partition replica) {
+        List<Gap> gaps = replica.log().damage().dismissGaps();
+        return new DismissLosses.Replica(
+                brokerId, replica.id(), describe(registry.losses().dismiss(replica.id()), gaps, replica));
     }
 }

@@ -5,6 +5,7 @@ import io.minikafka.broker.log.segment.RetentionConfig;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.security.Access;
+import io.minikafka.broker.storage.SideBySide;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.ResourceType;
@@ -17,17 +18,18 @@ import io.netty.util.concurrent.EventExecutor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,7 +38,8 @@ import org.slf4j.LoggerFactory;
  * Deletes the oldest records of partitions: by retention and as finished jobs as far as their {@link Holds} allow, and on request.
  * Followers apply retention themselves, and learn the other deletions from their leader.
  *
- * <p>Threads: the work runs on {@code cleaner}, the only thread that deletes segments. The methods are for any thread.
+ * <p>Threads: the work runs on {@code cleaner}, the only thread that deletes segments. It lets other threads delete those of many
+ * partitions side by side while it waits. The methods are for any thread.
  */
 public final class RetentionManager {
     private static final Logger LOG = LoggerFactory.getLogger(RetentionManager.class);
@@ -52,10 +55,11 @@ public final class RetentionManager {
     private final TopicRegistry topics;
     private final HoldFinder finder;
     private final EventExecutor cleaner;
+    private final SideBySide deletions;
     private final AtomicBoolean deletesJobs = new AtomicBoolean();
+    private final Set<TopicPartition> failing = ConcurrentHashMap.newKeySet(); // already logged
 
     // Only the cleaner's thread uses these.
-    private final Set<TopicPartition> failing = new HashSet<>(); // already logged
     private CompletableFuture<Void> retentionRun = CompletableFuture.completedFuture(null);
     private CompletableFuture<Void> jobsRun = CompletableFuture.completedFuture(null);
 
@@ -63,6 +67,7 @@ public final class RetentionManager {
         this.topics = topics;
         this.finder = finder;
         this.cleaner = cleaner;
+        this.deletions = new SideBySide("log-trimmer", cleaner);
     }
 
     /** Applies retention at this interval until the executor ends. It leaves out a run while the last one waits for coordinators. */
@@ -106,7 +111,8 @@ public final class RetentionManager {
                 }
             });
         }
-        return withHolds(due, (partition, holds) -> partition.records().applyRetention(isLed(partition), holds));
+        return withHolds(
+                due, (_, _) -> true, (partition, holds) -> partition.records().applyRetention(isLed(partition), holds));
     }
 
     private CompletableFuture<Void> deleteFinishedJobs() {
@@ -115,28 +121,41 @@ public final class RetentionManager {
         List<Partition> filled = topics.partitions().stream()
                 .filter(deletes.and(partition -> partition.logStartOffset() < partition.highWatermark()))
                 .toList();
-        return withHolds(filled, (partition, holds) -> {
-            long before = holds.limit(Holds.Deletion.FINISHED_JOBS);
-            if (before > partition.logStartOffset() && deletes.test(partition)) {
-                partition.moveStart(before);
-            }
-        });
+        return withHolds(
+                filled,
+                (partition, holds) -> holds.limit(Holds.Deletion.FINISHED_JOBS) > partition.logStartOffset()
+                        && deletes.test(partition),
+                (partition, holds) -> partition.moveStart(holds.limit(Holds.Deletion.FINISHED_JOBS)));
     }
 
-    private CompletableFuture<Void> withHolds(List<Partition> partitions, BiConsumer<Partition, Holds> deletion) {
+    /** @param isDue spares the threads if nothing is to be deleted. It is asked again before the deletion, with the latest holds */
+    private CompletableFuture<Void> withHolds(
+            List<Partition> partitions, BiPredicate<Partition, Holds> isDue, BiConsumer<Partition, Holds> deletion) {
         assert cleaner.inEventLoop();
         if (partitions.isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
         List<Partition> some = partitions.subList(0, Math.min(partitions.size(), HoldFinder.MAX_REPLICAS));
+        List<CompletableFuture<Void>> begun = new ArrayList<>();
         return finder.find(
                         some,
                         (partition, holds) -> guarded(partition, () -> {
-                            deletion.accept(partition, holds.get());
-                            failing.remove(partition.id());
+                            Runnable delete = () -> {
+                                Holds latest = holds.get();
+                                if (isDue.test(partition, latest)) {
+                                    deletion.accept(partition, latest);
+                                }
+                                failing.remove(partition.id());
+                            };
+                            if (isDue.test(partition, holds.get())) {
+                                begun.add(CompletableFuture.runAsync(
+                                        () -> guarded(partition, delete), deletions.of(partition.id())));
+                            }
                         }))
+                .thenCompose(found -> CompletableFuture.allOf(begun.toArray(CompletableFuture<?>[]::new)))
                 .thenComposeAsync(
-                        done -> withHolds(partitions.subList(some.size(), partitions.size()), deletion), cleaner);
+                        done -> withHolds(partitions.subList(some.size(), partitions.size()), isDue, deletion),
+                        cleaner);
     }
 
     private void guarded(Partition partition, Runnable step) {
@@ -188,7 +207,7 @@ public final class RetentionManager {
             access.require(AclOperation.DELETE, ResourceType.TOPIC, id.topic());
             return CompletableFuture.supplyAsync(
                             () -> deleteRecords(topics.partition(access, AclOperation.DELETE, id, topicId), offset),
-                            cleaner)
+                            deletions.of(id))
                     .thenCompose(permanent -> permanent);
         } catch (BrokerException e) {
             return CompletableFuture.failedFuture(e);
@@ -199,7 +218,6 @@ public final class RetentionManager {
     }
 
     private CompletableFuture<Long> deleteRecords(Partition partition, long offset) {
-        assert cleaner.inEventLoop();
         partition.requireNotMirrored();
         long highWatermark = partition.highWatermark();
         if (offset == DeleteRecords.HIGH_WATERMARK || offset > highWatermark) {

@@ -252,7 +252,7 @@ final class TopicReplicas {
         if (deleted != null) {
             deleted.partitions().forEach(roles::remove);
         }
-        topic.partitions().forEach(logs::deleteQuietly);
+        logs.deleteAll(topic.partitions());
         if (deleted != null) {
             deleted.partitions().forEach(Partition::wakeWaiters);
             TopicLog.deleted(topic);

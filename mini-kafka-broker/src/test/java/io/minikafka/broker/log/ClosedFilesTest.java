@@ -101,12 +101,12 @@ final class ClosedFilesTest {
             logs.add(test);
         }
         LoggedFlushes flushes = new LoggedFlushes();
-        flushes.flushChanged(all, log -> true);
+        flushes.flush(flushes.changed(all), log -> true);
         all.get(0).append(batch(100, "a"), 0);
         all.get(1).append(batch(100, "a"), 0);
         looks.set(0);
 
-        assertThat(flushes.flushChanged(all, log -> true)).isTrue();
+        assertThat(flushes.flush(flushes.changed(all), log -> true)).isTrue();
 
         assertThat(looks).hasValue(150 + 1);
         assertThat(all.subList(0, 2)).allMatch(log -> log.recoveryPoint() == 1);
@@ -121,7 +121,7 @@ final class ClosedFilesTest {
         Set<Thread> threads = ConcurrentHashMap.newKeySet();
         disk.onForce(path -> threads.add(Thread.currentThread()));
 
-        assertThat(new LoggedFlushes().flushAll(all)).isTrue();
+        assertThat(new LoggedFlushes().flush(all, log -> true)).isTrue();
 
         assertThat(all).allMatch(log -> log.recoveryPoint() == 1);
         assertThat(threads).hasSizeGreaterThan(1);

@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import org.junit.jupiter.api.AfterEach;
@@ -66,6 +67,22 @@ final class LogManagerTest {
     }
 
     @Test
+    void compactedLogsAreDeletedWithOneWriteOfTheCleanersOffsets() {
+        for (TopicPartition partition : List.of(ORDERS, EVENTS)) {
+            logs.openLog(partition, SPEC).append(batch(1, "a"), 0);
+            logs.cleanerOffsets().put(partition, 1);
+        }
+        disk.takeForced();
+
+        logs.deleteAll(List.of(ORDERS, EVENTS));
+
+        assertThat(disk.takeForced())
+                .filteredOn(file -> file.contains("cleaner-offset"))
+                .hasSize(1);
+        assertThat(logs.cleanerOffsets().cleanedUpTo(EVENTS)).isZero();
+    }
+
+    @Test
     void aCheckpointWritesDownHowFarTheLogsAreOnTheDisk() throws IOException {
         logs.openLog(ORDERS, SPEC).append(batch(1, "a", "b"), 0);
         logs.openLog(EVENTS, SPEC);
@@ -89,6 +106,7 @@ final class LogManagerTest {
                         clock,
                         clock,
                         usual.storage(),
+                        usual.storageSyncs(),
                         usual.producerIdExpiration(),
                         usual.flush(),
                         usual.afterRollFlush(),

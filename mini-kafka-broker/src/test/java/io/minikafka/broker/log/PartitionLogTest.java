@@ -23,6 +23,7 @@ import io.minikafka.broker.stats.DiskStats;
 import io.minikafka.broker.storage.DiskThreads;
 import io.minikafka.broker.storage.FolderListing;
 import io.minikafka.broker.storage.OpenFiles;
+import io.minikafka.broker.storage.SideBySide;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.record.Compression;
@@ -127,6 +128,7 @@ final class PartitionLogTest {
                     test.clock,
                     test.clock,
                     Runnable::run,
+                    new SideBySide("log-flusher", Runnable::run),
                     Duration.ofDays(1),
                     test.flushThreads,
                     () -> {},

@@ -9,6 +9,7 @@ import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.broker.log.segment.SegmentFiles;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.FileSystem;
+import io.minikafka.broker.storage.SideBySide;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.record.RecordBatch;
 import java.io.IOException;
@@ -19,6 +20,8 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -38,6 +41,7 @@ final class PeriodicCheckpointTest {
     private Path data;
 
     private final FaultyDisk disk = new FaultyDisk();
+    private final Queue<Runnable> storage = new ConcurrentLinkedQueue<>();
     private FileSystem files = disk;
     private DataFolder folder;
     private LogManager logs;
@@ -45,7 +49,7 @@ final class PeriodicCheckpointTest {
     @BeforeEach
     void start() {
         folder = DataFolder.open(data, 1, files);
-        logs = LogManager.open(folder, TestLogs.context(files, BrokerClock.system(), dropped -> {}));
+        logs = LogManager.open(folder, TestLogs.context(files, BrokerClock.system(), storage::add));
     }
 
     @AfterEach
@@ -70,7 +74,8 @@ final class PeriodicCheckpointTest {
         for (int i = 0; i < 3; i++) {
             log.append(batch(7, (short) 0, i, 1, "a"), i);
         }
-        assertThat(logs.periodicCheckpoint()).isTrue();
+        logs.periodicCheckpoint();
+        assertThat(log.durability().durableOffset()).isEqualTo(3);
         assertThat(data.resolve(SyncedOffsets.FILE)).hasContent("0\n1\norders 0 0 3\n");
     }
 
@@ -106,6 +111,21 @@ final class PeriodicCheckpointTest {
         }
         assertThat(all).allMatch(log -> log.storedRecoveryPoint() == 3);
         assertThat(data.resolve(SyncedOffsets.FILE)).doesNotExist();
+    }
+
+    @Test
+    void otherTasksOfTheStorageThreadRunBetweenTheStepsOfALongCheckpoint() {
+        List<PartitionLog> all = written(SideBySide.STEP + 1);
+        storage.clear();
+
+        logs.periodicCheckpoint();
+        logs.periodicCheckpoint(); // shows the watchdog that the thread runs
+
+        assertThat(all).filteredOn(log -> log.durability().durableOffset() == 1).hasSize(SideBySide.STEP);
+        assertThat(storage).hasSize(1);
+        storage.remove().run();
+        assertThat(all).allMatch(log -> log.durability().durableOffset() == 1);
+        assertThat(data.resolve(SyncedOffsets.FILE)).exists();
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.minikafka.broker.health.OncePerMinute;
 import io.minikafka.broker.log.EpochEnd;
 import io.minikafka.broker.log.LogAppends;
 import io.minikafka.broker.log.PartitionLog;
+import io.minikafka.broker.storage.SideBySide;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.Fetch;
 import io.minikafka.common.error.BrokerException;
@@ -66,7 +67,7 @@ final class ReplicaFetcher implements AutoCloseable {
     private final ReplicaContext context;
     private final EventLoop loop;
     private final Executor offload;
-    private final Executor cleaner;
+    private final SideBySide cleaner;
     private final ReplicaFetcher main; // this one, unless it is that for catching up
     private final ReplicaFetcher other;
     private final Map<TopicPartition, Copy> copies = new LinkedHashMap<>(); // in the order in which they were named
@@ -95,7 +96,7 @@ final class ReplicaFetcher implements AutoCloseable {
         this.context = context;
         this.loop = threads.loops().next();
         this.offload = threads.offload();
-        this.cleaner = threads.cleaner();
+        this.cleaner = new SideBySide("log-trimmer", threads.cleaner());
         this.main = this;
         this.other = new ReplicaFetcher(this, catchUpLoop);
     }
@@ -409,7 +410,7 @@ final class ReplicaFetcher implements AutoCloseable {
         long start = Math.min(leadersStart, copy.role.highWatermark());
         if (start > copy.start) {
             copy.start = start;
-            CompletableFuture.runAsync(() -> copy.role.deleteBefore(start), cleaner)
+            CompletableFuture.runAsync(() -> copy.role.deleteBefore(start), cleaner.of(copy.role.id()))
                     .whenCompleteAsync((done, failure) -> deleted(copy, start, failure), loop);
         }
     }

@@ -9,6 +9,7 @@ import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.storage.DataFolder;
+import io.minikafka.broker.storage.SideBySide;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.PartitionRole;
 import io.minikafka.broker.topic.ReplicaRoles;
@@ -395,7 +396,13 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
                 .flatMap(id -> Stream.ofNullable(image.topics().get(id.topic())))
                 .forEach(topic -> topicIds.add(topic.topicId()));
         checkpoint.store(new HighWatermarks.Checkpoint(now, topicIds));
-        markedLosses.removeIf(id -> !lostTails.containsKey(id) && isForgotten(id));
+        List<TopicPartition> announced =
+                markedLosses.stream().filter(id -> !lostTails.containsKey(id)).toList();
+        SideBySide.run("log-flusher", announced, id -> {
+            if (!lostTails.containsKey(id) && isForgotten(id)) {
+                markedLosses.remove(id);
+            }
+        });
     }
 
     private boolean isForgotten(TopicPartition id) {

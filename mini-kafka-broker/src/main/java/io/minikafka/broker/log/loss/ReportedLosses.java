@@ -4,6 +4,7 @@ import io.minikafka.broker.log.segment.LogErrors;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.FolderListing;
 import io.minikafka.broker.storage.PartitionFolders;
+import io.minikafka.broker.storage.SideBySide;
 import io.minikafka.common.TopicPartition;
 import java.io.IOException;
 import java.time.InstantSource;
@@ -15,13 +16,14 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The losses that a broker reports until an operator dismisses them. Each partition has them in its file {@code losses}.
  *
- * <p>Threads: any. {@code filesLock} is held while one of the files is changed.
+ * <p>Threads: any. One of {@code fileLocks} is held while a file is changed.
  */
 public final class ReportedLosses {
     private static final Logger LOG = LoggerFactory.getLogger(ReportedLosses.class);
@@ -33,7 +35,8 @@ public final class ReportedLosses {
     private final Map<TopicPartition, List<Loss>> losses = new ConcurrentHashMap<>(); // no list is empty
     private final Set<TopicPartition> unstored = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean isStoreQueued = new AtomicBoolean();
-    private final ReentrantLock filesLock = new ReentrantLock();
+    private final List<ReentrantLock> fileLocks =
+            Stream.generate(ReentrantLock::new).limit(SideBySide.STEP).toList();
 
     public ReportedLosses(DataFolder data, InstantSource clock, Executor storage) {
         this.data = data;
@@ -64,14 +67,15 @@ public final class ReportedLosses {
     }
 
     private void read(TopicPartition partition) {
-        filesLock.lock();
+        ReentrantLock lock = lockOf(partition);
+        lock.lock();
         try {
             LossFile file = fileOf(partition);
             if (!losses.containsKey(partition) && data.files().exists(file.path())) { // unless it was just dismissed
                 losses.putIfAbsent(partition, file.read(clock.millis()));
             }
         } finally {
-            filesLock.unlock();
+            lock.unlock();
         }
     }
 
@@ -105,11 +109,12 @@ public final class ReportedLosses {
     /** Writes the files that are outdated. Waits for the disk. */
     public void storeChanges() {
         isStoreQueued.set(false);
-        List.copyOf(unstored).forEach(this::store);
+        SideBySide.run("log-flusher", List.copyOf(unstored), this::store);
     }
 
     private void store(TopicPartition partition) {
-        filesLock.lock();
+        ReentrantLock lock = lockOf(partition);
+        lock.lock();
         try {
             unstored.remove(partition); // first, because a loss may be added meanwhile
             List<Loss> known = of(partition);
@@ -123,7 +128,7 @@ public final class ReportedLosses {
             unstored.add(partition);
             LOG.debug("The next checkpoint stores the loss of {}", partition, e);
         } finally {
-            filesLock.unlock();
+            lock.unlock();
         }
     }
 
@@ -133,7 +138,8 @@ public final class ReportedLosses {
      * @throws io.minikafka.common.error.BrokerException KAFKA_STORAGE_ERROR; then they are still reported
      */
     public List<Loss> dismiss(TopicPartition partition) {
-        filesLock.lock();
+        ReentrantLock lock = lockOf(partition);
+        lock.lock();
         try {
             List<Loss> known = of(partition);
             if (!known.isEmpty()) {
@@ -145,7 +151,7 @@ public final class ReportedLosses {
         } catch (IOException e) {
             throw LogErrors.storageError("dismissing the losses of " + partition, e);
         } finally {
-            filesLock.unlock();
+            lock.unlock();
         }
     }
 
@@ -158,13 +164,18 @@ public final class ReportedLosses {
     /** The partition is no longer on this broker. When this returns, nothing is written to its folder any more. */
     public void forget(TopicPartition partition) {
         if (losses.containsKey(partition)) {
-            filesLock.lock();
+            ReentrantLock lock = lockOf(partition);
+            lock.lock();
             try {
                 losses.remove(partition);
             } finally {
-                filesLock.unlock();
+                lock.unlock();
             }
         }
+    }
+
+    private ReentrantLock lockOf(TopicPartition partition) {
+        return fileLocks.get(Math.floorMod(partition.hashCode(), fileLocks.size()));
     }
 
     private LossFile fileOf(TopicPartition partition) {

@@ -178,7 +178,7 @@ public final class Redirects {
     // Threads
 
     public static ExecutorService newFixedThreadPool(int count, ThreadFactory factory) {
-        return process().newThread();
+        return process().newThread().invokingWith(count);
     }
 
     public static ScheduledExecutorService newSingleThreadScheduledExecutor(ThreadFactory factory) {

@@ -16,12 +16,14 @@ import io.netty.util.concurrent.Promise;
 import io.netty.util.concurrent.ScheduledFuture;
 import io.netty.util.concurrent.Ticker;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.Callable;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -42,6 +44,7 @@ public final class SimulatedThread extends AbstractScheduledEventExecutor implem
     private final Map<FastThreadLocal<?>, Object> locals = new HashMap<>();
     private final Promise<Void> termination = ImmediateEventExecutor.INSTANCE.newPromise();
     private Wait blocked; // null unless a task is blocked
+    private int invokingThreads = 1;
     private boolean shuttingDown;
     private long nextTaskNanos = Scheduler.NEVER;
     private long stalledUntilNanos;
@@ -55,6 +58,12 @@ public final class SimulatedThread extends AbstractScheduledEventExecutor implem
 
     public void later(long delayMs, Runnable task) {
         schedule(task, delayMs, TimeUnit.MILLISECONDS);
+    }
+
+    /** Has {@link #invokeAll} run so many calls side by side. */
+    SimulatedThread invokingWith(int threads) {
+        invokingThreads = threads;
+        return this;
     }
 
     SimulatedProcess process() {
@@ -145,8 +154,17 @@ public final class SimulatedThread extends AbstractScheduledEventExecutor implem
 
     @Override
     public <T> List<java.util.concurrent.Future<T>> invokeAll(Collection<? extends Callable<T>> calls) {
-        List<Future<T>> results = calls.stream().map(call -> submit(call)).toList();
-        scheduler.await(() -> results.stream().allMatch(Future::isDone));
+        List<FutureTask<T>> results = calls.stream().map(FutureTask<T>::new).toList();
+        Queue<Runnable> left = new ArrayDeque<>(results);
+        List<Future<?>> ends = new ArrayList<>();
+        for (int i = 0; i < Math.min(invokingThreads, results.size()); i++) {
+            ends.add(process.spawn(() -> {
+                while (!left.isEmpty()) {
+                    left.remove().run();
+                }
+            }));
+        }
+        scheduler.await(() -> ends.stream().allMatch(Future::isDone));
         return List.copyOf(results);
     }
 
