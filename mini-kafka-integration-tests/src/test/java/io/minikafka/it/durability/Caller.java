@@ -24,11 +24,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
+import java.util.ArrayDeque;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -83,6 +84,19 @@ final class Caller {
                 throw new AssertionError(call + " has failed: " + response);
             }
             scheduler.sleep(PAUSE_MS);
+        }
+    }
+
+    /** Sends all requests on one connection to the single broker before it waits for their responses, which must have no error. */
+    void callAtOnce(List<Call> calls) {
+        Channel channel = connect(calls.getFirst(), brokers.getFirst());
+        calls.forEach(call -> send(channel, call));
+        for (Call call : calls) {
+            JsonNode response = response(channel, call);
+            if (!errorsIn(response).isEmpty()) {
+                throw new AssertionError(call + " has failed: " + response);
+            }
+            remember(response);
         }
     }
 
@@ -157,17 +171,22 @@ final class Caller {
     }
 
     private JsonNode ask(Channel channel, Call call) {
-        Reader reader = channel.pipeline().get(Reader.class);
-        reader.frame = null;
+        channel.pipeline().get(Reader.class).frames.clear();
         send(channel, call);
-        if (!scheduler.await(() -> reader.frame != null, TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+        return response(channel, call);
+    }
+
+    private JsonNode response(Channel channel, Call call) {
+        Reader reader = channel.pipeline().get(Reader.class);
+        if (!scheduler.await(() -> !reader.frames.isEmpty(), TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
             throw new AssertionError(call + " gets no response");
         }
+        ByteBuffer frame = reader.frames.remove();
         if (call.isKafka()) {
-            return KafkaFrames.response(call, reader.frame);
+            return KafkaFrames.response(call, frame);
         }
         try {
-            JsonNode response = RawClient.JSON.readTree(reader.frame.array(), Integer.BYTES, reader.frame.getInt());
+            JsonNode response = RawClient.JSON.readTree(frame.array(), Integer.BYTES, frame.getInt());
             return response.has("result") ? response.get("result") : response;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -176,19 +195,19 @@ final class Caller {
 
     private static final class Reader extends SimpleChannelInboundHandler<ByteBuf> {
         private final ByteArrayOutputStream received = new ByteArrayOutputStream();
-        private ByteBuffer frame; // without its length; null until it is complete
+        private final Queue<ByteBuffer> frames = new ArrayDeque<>(); // without their lengths
 
         @Override
         protected void channelRead0(ChannelHandlerContext context, ByteBuf bytes) {
             received.writeBytes(ByteBufUtil.getBytes(bytes));
-            byte[] all = received.toByteArray();
-            int end = all.length < Integer.BYTES
-                    ? Integer.MAX_VALUE
-                    : Integer.BYTES + ByteBuffer.wrap(all).getInt();
-            if (frame == null && all.length >= end) {
-                frame = ByteBuffer.wrap(Arrays.copyOfRange(all, Integer.BYTES, end));
-                received.reset();
+            ByteBuffer all = ByteBuffer.wrap(received.toByteArray());
+            while (all.remaining() >= Integer.BYTES && all.remaining() >= Integer.BYTES + all.getInt(all.position())) {
+                byte[] frame = new byte[all.getInt()];
+                all.get(frame);
+                frames.add(ByteBuffer.wrap(frame));
             }
+            received.reset();
+            received.write(all.array(), all.position(), all.remaining());
         }
     }
 }

@@ -1,14 +1,10 @@
 package io.minikafka.it.durability;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import io.minikafka.broker.tls.ClusterKey;
 import io.minikafka.it.durability.Simulation.Series;
 import io.minikafka.testing.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,14 +18,14 @@ final class DurableChangesTest {
     private Path folder;
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"CHANGES", "TOPIC_DELETION", "RECORD_DELETION"})
     void onOneBroker(Series series) throws IOException, InterruptedException {
         run(series, 1);
     }
 
     @Tag("long")
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"CHANGES", "TOPIC_DELETION", "RECORD_DELETION"})
     void onThreeBrokers(Series series) throws IOException, InterruptedException {
         run(series, 3);
     }
@@ -37,16 +33,7 @@ final class DurableChangesTest {
     private void run(Series series, int brokers) throws IOException, InterruptedException {
         for (long seed : Seeds.range(1).stream().toArray()) {
             Path own = Files.createDirectory(folder.resolve("seed" + seed));
-            if (brokers > 1 && series == Series.CHANGES) {
-                ClusterKey.make(own.resolve(Simulation.CLUSTER_KEY), own.resolve("cluster.pem"));
-            }
-
-            List<String> outcomes = new Simulation(own, seed, brokers).outcomes(series);
-
-            assertThat(outcomes).isNotEmpty();
-            assertThat(outcomes.stream().filter(outcome -> !outcome.startsWith(Simulation.PASSED)))
-                    .as("replay it with %s", Seeds.replay(seed))
-                    .isEmpty();
+            new Simulation(own, seed, brokers).requireSuccess(series);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.minikafka.it.durability;
 
+import io.minikafka.broker.Broker;
 import io.minikafka.broker.BrokerInternals;
 import io.minikafka.broker.cluster.MemoryQuorum;
 import io.minikafka.broker.config.BrokerConfig;
@@ -17,6 +18,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +34,8 @@ final class Machines {
     /** Longer than the way of a response, so that one which does not wait for a sync arrives before its end. */
     private static final int SLOW_SYNC_MS = 400;
 
+    private static final int COUNTED_SYNC_MS = 25;
+
     private static final int PATIENCE_SECONDS = 120;
 
     private final SimulatedProcess outside;
@@ -40,7 +45,23 @@ final class Machines {
     private final MemoryQuorum quorum = new MemoryQuorum();
     private final Map<Integer, MachineDisk> disks = new HashMap<>();
     private final Map<Integer, SimulatedProcess> processes = new HashMap<>();
+    private final Map<Integer, Broker> running = new HashMap<>();
+    private final Map<Integer, Syncs> counted = new HashMap<>(); // empty unless they are counted
     private boolean isSlow;
+
+    /**
+     * The fsyncs of one disk.
+     *
+     * @param inARow the length of the longest chain in which each begins after the end of the one before it
+     * @param chainEndMs when that chain ends
+     */
+    record Syncs(int all, int inARow, long chainEndMs) {
+        Syncs plusOneAt(long nowMs) {
+            return nowMs < chainEndMs
+                    ? new Syncs(all + 1, inARow, chainEndMs)
+                    : new Syncs(all + 1, inARow + 1, nowMs + COUNTED_SYNC_MS);
+        }
+    }
 
     Machines(SimulatedProcess outside, List<Integer> ids, Map<String, String> settings) {
         this.outside = outside;
@@ -48,7 +69,7 @@ final class Machines {
         this.ids = ids;
         this.settings = settings;
         for (int id : ids) {
-            MachineDisk disk = new MachineDisk(scheduler.random().nextLong(), outside::millis, path -> sync());
+            MachineDisk disk = new MachineDisk(scheduler.random().nextLong(), outside::millis, path -> sync(id));
             disk.install(DATA);
             disks.put(id, disk);
         }
@@ -67,8 +88,19 @@ final class Machines {
         return quorum.image();
     }
 
-    private boolean sync() {
-        if (isSlow) {
+    /** Returns the fsyncs of the disk that has had the most in a row during {@code work}. Each takes 25 ms. */
+    Syncs countSyncs(Runnable work) {
+        ids.forEach(id -> counted.put(id, new Syncs(0, 0, 0)));
+        work.run();
+        Syncs most = Collections.max(counted.values(), Comparator.comparingInt(Syncs::inARow));
+        counted.clear();
+        return most;
+    }
+
+    private boolean sync(int id) {
+        if (counted.computeIfPresent(id, (_, syncs) -> syncs.plusOneAt(scheduler.nowMs())) != null) {
+            scheduler.sleep(COUNTED_SYNC_MS);
+        } else if (isSlow) {
             scheduler.sleep(SLOW_SYNC_MS + (long) scheduler.random().nextInt(SLOW_SYNC_MS));
         }
         return true;
@@ -110,12 +142,12 @@ final class Machines {
         all.put("offsets.topic.num.partitions", "2");
         all.put("transaction.state.log.num.partitions", "2");
         all.put("log.cleaner.dedupe.buffer.size", "1048576");
-        all.put("log.journal.file.bytes", "32768");
+        all.putIfAbsent("log.journal.file.bytes", "32768");
         if (ids.size() > 1) {
             all.put("cluster.brokers", ids.stream().map(Machines::address).collect(Collectors.joining(",")));
         }
         try {
-            BrokerInternals.start(BrokerConfig.of(all), disks.get(id), process, quorum);
+            running.put(id, BrokerInternals.start(BrokerConfig.of(all), disks.get(id), process, quorum));
         } catch (IOException | RuntimeException e) {
             throw new AssertionError("broker " + id + " cannot start: " + e, e);
         }
@@ -128,6 +160,17 @@ final class Machines {
                         .allMatch(partition -> partition.leader() >= 0
                                 && partition.isr().size()
                                         == partition.replicas().size());
+    }
+
+    /** Stops one broker after the other cleanly. */
+    void stop() {
+        for (int id : ids) {
+            Future<?> stop = processes.get(id).spawn(running.get(id)::close);
+            if (!scheduler.await(stop::isDone, PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+                throw new AssertionError("broker " + id + " does not stop");
+            }
+        }
+        crash(_ -> {});
     }
 
     /** No code of a broker runs any more. */

@@ -1,10 +1,14 @@
 package io.minikafka.it.durability;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import io.minikafka.broker.simulation.runtime.Scheduler;
 import io.minikafka.broker.simulation.runtime.SimulatedProcess;
 import io.minikafka.broker.simulation.runtime.SimulationAgent;
+import io.minikafka.broker.tls.ClusterKey;
+import io.minikafka.testing.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +48,9 @@ record Simulation(Path folder, long seed, int brokers) {
     enum Series {
         CHANGES,
         TOPIC_DELETION,
-        RECORD_DELETION
+        RECORD_DELETION,
+        SYNCS_OF_ROUTINES,
+        SYNCS_OF_CHANGES
     }
 
     /** The arguments are the folder, the seed, the number of brokers, the series, and the number of the first run. */
@@ -54,7 +60,7 @@ record Simulation(Path folder, long seed, int brokers) {
         Simulation simulation = new Simulation(Path.of(args[0]), Long.parseLong(args[1]), Integer.parseInt(args[2]));
         int first = Integer.parseInt(args[4]);
         boolean hasMore = true;
-        for (int run = first; hasMore && run < first + simulation.runsPerJvm(); run++) {
+        for (int run = first; hasMore && run < first + simulation.runsPerJvm(Series.valueOf(args[3])); run++) {
             hasMore = simulation.run(Series.valueOf(args[3]), run);
         }
         System.out.println(hasMore ? MORE : END);
@@ -71,6 +77,9 @@ record Simulation(Path folder, long seed, int brokers) {
             }
             case TOPIC_DELETION -> InterruptedDeletion.ofTopic().run(this, number);
             case RECORD_DELETION -> InterruptedDeletion.ofRecords().run(this, number);
+            case SYNCS_OF_ROUTINES -> SyncsInARow.run(this, SyncsInARow.routines(brokers), number);
+            case SYNCS_OF_CHANGES ->
+                SyncsInARow.run(this, changes().stream().map(SyncsInARow::of).toList(), number);
         };
     }
 
@@ -93,14 +102,27 @@ record Simulation(Path folder, long seed, int brokers) {
         return IntStream.rangeClosed(1, brokers).boxed().toList();
     }
 
-    private int runsPerJvm() {
-        return BROKERS_PER_JVM / brokers;
+    private int runsPerJvm(Series series) {
+        return BROKERS_PER_JVM / brokers / (series == Series.SYNCS_OF_CHANGES ? 3 : 1); // those have two, and are large
     }
 
-    /** Returns the outcome of each run. */
-    List<String> outcomes(Series series) throws IOException, InterruptedException {
+    /** Makes all runs of the series. */
+    void requireSuccess(Series series) throws IOException, InterruptedException {
+        if (brokers > 1 && (series == Series.CHANGES || series == Series.SYNCS_OF_CHANGES)) {
+            ClusterKey.make(folder.resolve(CLUSTER_KEY), folder.resolve("cluster.pem"));
+        }
+
+        List<String> outcomes = outcomes(series);
+
+        assertThat(outcomes).isNotEmpty();
+        assertThat(outcomes.stream().filter(outcome -> !outcome.startsWith(PASSED)))
+                .as("replay it with %s", Seeds.replay(seed))
+                .isEmpty();
+    }
+
+    private List<String> outcomes(Series series) throws IOException, InterruptedException {
         List<String> outcomes = new ArrayList<>();
-        for (int first = 0; ; first += runsPerJvm()) {
+        for (int first = 0; ; first += runsPerJvm(series)) {
             String output = output(series, first);
             System.out.print(output);
             output.lines()
