@@ -29,7 +29,9 @@ public final class TokensRemove extends SessionCommand {
         if (confirmation.isDryRun()) {
             say("token " + id + " of user " + owner(session) + " would be removed");
         } else {
-            confirmation.ask(streams, "Remove token " + id + "?");
+            if (streams.terminals().in()) { // a script that failed here would leave a leaked token valid
+                confirmation.ask(streams, "Remove token " + id + "?");
+            }
             session.call(new DeleteToken.Request(id));
             say("token " + id + " was removed");
         }

@@ -293,7 +293,7 @@ final class UsersCommandsTest extends CliTestBase {
                 .doesNotContain(added.out().strip());
         assertThat(ok(admin("tokens", "remove", id, "--dry-run")).out())
                 .isEqualTo("token " + id + " of user admin would be removed\n");
-        ok(admin("tokens", "remove", id, "--yes"));
+        ok(admin("tokens", "remove", id));
         assertThat(ok(admin("tokens", "list")).out()).doesNotContain(id);
         assertFails(admin("tokens", "remove", id, "--yes"), 4, "tokens remove: there is no token " + id);
     }
