@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.common.config.Key;
+import io.minikafka.common.config.SettingText;
 import io.minikafka.common.config.Settings;
 import io.minikafka.consumer.ConsumerConfig;
 import io.minikafka.producer.ProducerConfig;
@@ -62,6 +63,20 @@ final class ExampleConfigTest {
                 }
             }
         }
+    }
+
+    /** A default that is spelled out stays in the user's copy when a later release has a safer one. */
+    @ParameterizedTest
+    @MethodSource("examples")
+    void noDefaultIsSpelledOut(String file, List<Key<?>> keys) throws IOException {
+        Map<String, String> properties = read(file);
+
+        assertThat(keys)
+                .filteredOn(key -> properties.containsKey(key.name()))
+                .filteredOn(key -> SettingText.toNumber(key.name(), properties.get(key.name()))
+                        .equals(key.defaultText()))
+                .extracting(Key::name)
+                .isEmpty();
     }
 
     private static Map<String, String> read(String file) throws IOException {
