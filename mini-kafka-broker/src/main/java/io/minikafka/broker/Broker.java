@@ -97,6 +97,20 @@ public final class Broker implements AutoCloseable {
         }
     }
 
+    /** See {@link BrokerStart#check}. */
+    static void check(BrokerConfig config) throws IOException {
+        try (Teardown teardown = new Teardown()) {
+            new BrokerStart(
+                            config,
+                            FileSystem.local(),
+                            BrokerClock.system(),
+                            Optional.empty(),
+                            LoginPolicy.OPEN,
+                            teardown)
+                    .check(QuorumJar::opener);
+        }
+    }
+
     /** The address of the listening socket. */
     public InetSocketAddress address() {
         return address;

@@ -32,6 +32,7 @@ import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -105,8 +106,11 @@ public final class Main {
     private static int run(String[] args) {
         ValueOrigins origins = ValueOrigins.of(List.of());
         BrokerConfig config = null;
+        // The subcommands share the parser of the options. They must refuse this one, because they would not obey it.
+        String[] words =
+                Arrays.stream(args).filter(word -> !word.equals("--check")).toArray(String[]::new);
         try {
-            CommandLineOptions options = CommandLineOptions.parse(args);
+            CommandLineOptions options = CommandLineOptions.parse(words);
             if (options.answer().isPresent()) {
                 System.out.println(options.answer().get());
                 return 0;
@@ -117,6 +121,10 @@ public final class Main {
                     .forEach(warning -> LoggerFactory.getLogger(Main.class).warn("{}", warning));
             config = options.config();
             origins = options.origins(); // for what is refused only at the start, such as a file
+            if (words.length < args.length) {
+                check(config);
+                return 0;
+            }
             start(config);
             return -1;
         } catch (ConfigException e) {
@@ -138,6 +146,17 @@ public final class Main {
             System.err.println("mini-kafka cannot start: not enough memory (" + e.getMessage() + "); -Xmx allows more");
             return ExitStatus.FAILED;
         }
+    }
+
+    private static void check(BrokerConfig config) throws IOException {
+        HeapNeed.check(config);
+        Broker.check(config);
+        System.out.println("mini-kafka would start: broker " + config.brokerId()
+                + (Files.exists(config.dataDir()) ? ", data in " : ", without data, in the new directory ")
+                + config.dataDir().toAbsolutePath()
+                + (config.cluster().isPresent()
+                        ? "; the other brokers and the cluster's metadata were not checked"
+                        : ""));
     }
 
     private static void start(BrokerConfig config) throws IOException {

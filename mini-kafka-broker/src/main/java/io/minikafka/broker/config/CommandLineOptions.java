@@ -107,7 +107,10 @@ public record CommandLineOptions(
         List<String> notes = new ArrayList<>(settings.notes());
         notes.addAll(given.overrides());
         Invocation invocation = new Invocation(
-                fileArguments(arguments), settings.directoryWarnings(), environment.containsKey(Image.VARIABLE));
+                fileArguments(arguments),
+                settings.places(),
+                settings.directoryWarnings(),
+                environment.containsKey(Image.VARIABLE));
         return new CommandLineOptions(
                 given.properties(), given.sources(), notes, settings.warnings(), origins, invocation, Optional.empty());
     }
@@ -233,11 +236,13 @@ public record CommandLineOptions(
     private static CommandSpec spec() {
         CommandSpec spec = CommandSpec.create().name("mini-kafka broker");
         spec.usageMessage()
-                .customSynopsis("mini-kafka broker [FILE] [OPTION...]")
+                .customSynopsis("mini-kafka broker [--check] [FILE] [OPTION...]")
                 .description(
                         "Runs a Mini Kafka broker until it receives SIGTERM or Ctrl-C.",
                         "FILE is a properties file, such as Kafka's server.properties. Environment variables such as"
-                                + " KAFKA_NODE_ID and MINI_KAFKA_PORT override it, and options override both.")
+                                + " KAFKA_NODE_ID and MINI_KAFKA_PORT override it, and options override both.",
+                        "With --check, it only says whether it would start, and changes nothing. Another broker may be"
+                                + " running on the same data directory and ports.")
                 .footer(
                         "Subcommands, each with its own --help:",
                         "  dump-log            Shows and checks the files of a log.",

@@ -41,6 +41,7 @@ final class EnvironmentSettings {
     private final Optional<Image> image;
     private final Variables variables;
     private final List<String> problems;
+    private final SettingsFiles settingsFiles;
     private final List<String> warnings = new ArrayList<>();
     private final Set<String> used = new HashSet<>(); // variables that give defaults
     private GivenSettings given = new GivenSettings();
@@ -77,10 +78,10 @@ final class EnvironmentSettings {
         this.variables = Variables.of(
                 environment, BrokerConfig.KEYS.stream().map(Key::name).collect(Collectors.toSet()));
         this.problems = problems;
+        this.settingsFiles = new SettingsFiles(problems);
     }
 
     GivenSettings combine(Arguments arguments) {
-        SettingsFiles settingsFiles = new SettingsFiles(problems);
         boolean mayBeStray = image.isEmpty() && arguments.config().isPresent();
         Optional<Bitnami> bitnami = bitnami();
         List<Path> ofBitnami =
@@ -144,6 +145,11 @@ final class EnvironmentSettings {
 
     List<String> warnings() {
         return warnings;
+    }
+
+    /** See {@link Invocation#places}. */
+    Map<String, String> places() {
+        return given.values().stream().collect(Collectors.toUnmodifiableMap(Value::name, settingsFiles::placeOf));
     }
 
     /** Those warnings that {@code doctor} shows too. */

@@ -7,7 +7,9 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 
 /** Reads the settings files of a broker, and notices paths of Windows whose backslashes were taken for escapes. */
@@ -19,6 +21,7 @@ final class SettingsFiles {
 
     private final List<String> problems;
     private final List<Value> misread = new ArrayList<>();
+    private final Map<String, List<String>> linesOfFiles = new HashMap<>();
 
     /** @param problems gets a line for each file that cannot be read */
     SettingsFiles(List<String> problems) {
@@ -29,6 +32,7 @@ final class SettingsFiles {
         try {
             String text = UserText.decodeLeniently(file.toString(), UserText.readBytes(file));
             Properties read = UserText.parseSettings(file.toString(), text);
+            linesOfFiles.put(file.toString(), text.lines().map(String::strip).toList());
             List<Value> values = read.stringPropertyNames().stream()
                     .sorted()
                     .map(name -> new Value(name, read.getProperty(name), ConfigSource.FILE, file.toString()))
@@ -52,6 +56,19 @@ final class SettingsFiles {
                 misread.add(value);
             }
         }
+    }
+
+    /** The origin of a value, and in a file the last line with its name, because that line counts. */
+    String placeOf(Value value) {
+        List<String> lines = linesOfFiles.getOrDefault(value.origin(), List.of());
+        for (int number = lines.size(); number > 0; number--) {
+            String line = lines.get(number - 1) + "\n";
+            if (line.startsWith(value.name())
+                    && "=: \t".indexOf(line.charAt(value.name().length())) >= 0) {
+                return "line " + number + " of " + Path.of(value.origin()).toAbsolutePath();
+            }
+        }
+        return value.origin();
     }
 
     /** The value may have got another name since it was read. */

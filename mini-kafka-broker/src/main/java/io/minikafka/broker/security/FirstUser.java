@@ -58,10 +58,20 @@ public record FirstUser(Users users, FileSystem files, Path folder) {
             } else if (users.image().users().isEmpty()) {
                 add(config.adminPassword());
             } else if (!isManaged(config, users.image())) {
+                requireAdministrator(config, users.image(), files, folder);
                 addAgain();
             }
         } catch (CompletionException e) {
             throw BrokerException.of(e);
+        }
+    }
+
+    /** Throws if nobody could manage the users, even after {@link #prepare}. */
+    public static void requireAdministrator(SecurityConfig config, SecurityImage image, FileSystem files, Path folder) {
+        if (image.users().containsKey(NAME) && !isManaged(config, image) && !files.exists(nextPasswordFile(folder))) {
+            throw new ConfigException(
+                    "no user is an administrator, not even " + NAME + ", so nobody could manage users;"
+                            + " name one with super.users=User:NAME, or run mini-kafka broker reset-admin");
         }
     }
 
@@ -75,11 +85,6 @@ public record FirstUser(Users users, FileSystem files, Path folder) {
     }
 
     private void addAgain() throws IOException {
-        if (users.image().users().containsKey(NAME)) {
-            throw new ConfigException(
-                    "no user is an administrator, not even " + NAME + ", so nobody could manage users;"
-                            + " name one with super.users=User:NAME, or run mini-kafka broker reset-admin");
-        }
         add(Optional.empty()); // admin.password may be the password of the user who was removed
         LOG.warn(
                 "No user was an administrator, so {} was added again, with the password in {}",

@@ -26,6 +26,7 @@ import io.minikafka.broker.kafka.api.KafkaService;
 import io.minikafka.broker.log.cleaner.OtherReplicas;
 import io.minikafka.broker.metadata.BrokerIdentity;
 import io.minikafka.broker.metadata.MetadataCommand.CreateTopic;
+import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.PartitionLeaders;
 import io.minikafka.broker.metadata.QuorumLog;
@@ -66,6 +67,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -126,9 +128,7 @@ public final class BrokerStart {
      * @param opener of the metadata log; only used in a cluster
      */
     public Started run(Supplier<QuorumLog.Opener> opener) throws IOException {
-        for (String note : config.notes()) {
-            LOG.warn("{}", note);
-        }
+        config.notes().forEach(LOG::warn);
         if (!files.exists(config.dataDir())) { // a start that fails because of the port leaves no new folder behind
             PortStart.requireFree(config.listeners());
         }
@@ -192,6 +192,7 @@ public final class BrokerStart {
                 context.worker,
                 new FeatureLifecycle(context, cluster)));
         serveConfigs(metadata, changes, state.groupChanges());
+        context.securityProblems.add(new LossRisks(config, metadata, defaults, internal)::problems);
         groupStart.awaitIfEmpty();
         if (cluster != null) {
             cluster.awaitVoters();
@@ -217,6 +218,29 @@ public final class BrokerStart {
                 registry.partitions().size(),
                 folder.path());
         return broker;
+    }
+
+    /**
+     * Runs those checks of {@link #run} that only read, in the same order, so another broker may have the data folder and the ports.
+     * It opens no log, and asks neither the other brokers nor the bucket, because a start writes to both when it checks them.
+     */
+    public void check(Supplier<QuorumLog.Opener> opener) throws IOException {
+        config.notes().forEach(LOG::warn);
+        SecurityStart security = new SecurityStart(context);
+        if (!context.isRestoreDue()) {
+            features.bucket.requireNoUnfinishedRestore(config, files);
+        }
+        Optional<String> clusterId = DataFolder.check(config.dataDir(), config.brokerId(), files);
+        MetadataImage stored = MetadataImage.EMPTY;
+        if (config.cluster().isEmpty()) {
+            stored = LogsStart.readMetadata(files, config.dataDir(), clusterId);
+        } else {
+            Objects.requireNonNull(opener.get());
+            ClusterStart.removalFile(config.cluster().get(), files);
+        }
+        PortStart.check(context);
+        config.tiering().checkStored(stored);
+        security.check(files, stored);
     }
 
     /** A broker of a cluster restores later, when it knows that the others have no cluster. */

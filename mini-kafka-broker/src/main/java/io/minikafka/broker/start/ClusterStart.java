@@ -48,6 +48,7 @@ import io.minikafka.broker.request.Handler;
 import io.minikafka.broker.request.HandlerSet;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.DiskProbe;
+import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.broker.tls.ClusterKey;
 import io.minikafka.broker.topic.HoldFinder;
 import io.minikafka.broker.topic.Partition;
@@ -125,10 +126,7 @@ final class ClusterStart {
                 disk.watch,
                 new BrokerConnections(start.clusterKey().map(ClusterKey::client)));
         disk.watch.watchQueueOf(context.controllerThread());
-        Optional<RemovalFile> removal = config.removalFile().map(path -> new RemovalFile(path, folder.files()));
-        if (removal.isPresent()) {
-            removal.get().checkStart();
-        }
+        Optional<RemovalFile> removal = removalFile(config, folder.files());
         mode = new ClusterMode(context, folder, opener, metadataThread, start.failure::complete, () -> {
             removal.ifPresent(RemovalFile::create);
             start.removal.complete(null);
@@ -142,6 +140,15 @@ final class ClusterStart {
         }
         start.gate.explainWith(mode::waitingFor);
         retention = new RetentionStart(start, folder, mode, thread.loop());
+    }
+
+    /** Throws if the file forbids a start. */
+    static Optional<RemovalFile> removalFile(ClusterConfig config, FileSystem files) throws IOException {
+        Optional<RemovalFile> removal = config.removalFile().map(path -> new RemovalFile(path, files));
+        if (removal.isPresent()) {
+            removal.get().checkStart();
+        }
+        return removal;
     }
 
     /** The port stays open meanwhile, because Kubernetes restarts a container that does not answer its liveness probe. */

@@ -10,6 +10,7 @@ import io.minikafka.broker.log.cleaner.OtherReplicas;
 import io.minikafka.broker.log.recovery.EmptyLogGuard;
 import io.minikafka.broker.log.sync.JournalConfig;
 import io.minikafka.broker.metadata.LocalMetadata;
+import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.PartitionLeaders;
 import io.minikafka.broker.metadata.TopicNames;
@@ -19,6 +20,8 @@ import io.minikafka.broker.overload.BudgetWatch.Size;
 import io.minikafka.broker.overload.BudgetWatch.Watched;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.SideBySide;
+import io.minikafka.broker.storage.FileSystem;
+import io.minikafka.broker.storage.PartitionFolders;
 import io.minikafka.broker.topic.HoldFinder;
 import io.minikafka.broker.topic.LogDirs;
 import io.minikafka.broker.topic.LostRecords;
@@ -33,6 +36,8 @@ import io.netty.util.concurrent.EventExecutor;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -111,25 +116,39 @@ final class LogsStart {
 
     /** Reads the topics of a single broker. */
     MetadataStore loadMetadata(EventExecutor owner) throws IOException {
-        if (folder.isInCluster()) {
+        Optional<String> cluster = folder.isInCluster() ? Optional.of(folder.clusterId()) : Optional.empty();
+        local = new LocalMetadata(
+                folder.files(), topicsFile(folder.files(), folder.path(), cluster, logs.onDisk()), owner);
+        local.deleteFoldersWith(logs::finishDeletions);
+        local.load();
+        return local;
+    }
+
+    /** The same without changing a file. {@code cluster} is the one to which the folder belongs. */
+    static MetadataImage readMetadata(FileSystem files, Path folder, Optional<String> cluster) throws IOException {
+        Set<TopicPartition> partitions = new HashSet<>();
+        files.list(folder).forEach(file -> PartitionFolders.partition(file).ifPresent(partitions::add));
+        return LocalMetadata.read(files, topicsFile(files, folder, cluster, partitions));
+    }
+
+    /** Throws if a single broker cannot use the folder. */
+    private static Path topicsFile(
+            FileSystem files, Path folder, Optional<String> cluster, Set<TopicPartition> partitions) {
+        if (cluster.isPresent()) {
             throw new BrokerException(
                     ErrorCode.INCONSISTENT_CLUSTER_ID,
-                    "data folder " + folder.path() + " belongs to cluster " + folder.clusterId()
+                    "data folder " + folder + " belongs to cluster " + cluster.get()
                             + "; start the broker with --cluster");
         }
-        Path file = folder.path().resolve("topics.json");
-        Set<TopicPartition> partitions = logs.onDisk();
-        if (!folder.files().exists(file) && !partitions.isEmpty()) {
+        Path file = folder.resolve("topics.json");
+        if (!files.exists(file) && !partitions.isEmpty()) {
             // Without the list of topics, the broker would delete the records of a topic that is created again.
             throw new BrokerException(
                     ErrorCode.KAFKA_STORAGE_ERROR,
                     file + " is missing, and there are folders of " + partitions.size() + " partitions, "
-                            + partitions.iterator().next() + " first; bring the file back, or move the folders away");
+                            + Collections.min(partitions) + " first; bring the file back, or move the folders away");
         }
-        local = new LocalMetadata(folder.files(), file, owner);
-        local.deleteFoldersWith(logs::finishDeletions);
-        local.load();
-        return local;
+        return file;
     }
 
     /** All logs are recovered now. A start that fails earlier must not mark the folder as cleanly closed. */

@@ -75,6 +75,22 @@ final class PortStart {
         }
     }
 
+    /** Fails as {@link #open} would for an address or a certificate. Another program may listen at the ports. */
+    static void check(StartContext context) throws IOException {
+        Listeners listeners = context.config.listeners();
+        listeners.warnings().forEach(LOG::warn);
+        for (ListenerConfig listener : listeners.all()) {
+            if (listener.protocol().hasTls()) {
+                new TlsStart(context, listeners, context.config.dataDir()).check(listener);
+            }
+            try {
+                NetworkServer.requireFreePort(listener.host(), 0);
+            } catch (IOException e) {
+                NetworkServer.requireFreePort(listener.host(), listener.port()); // so that the reason names this port
+            }
+        }
+    }
+
     MemoryBudget memory() {
         return memory;
     }

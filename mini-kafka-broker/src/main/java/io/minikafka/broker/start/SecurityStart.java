@@ -5,6 +5,7 @@ import io.minikafka.broker.config.ListenerCertificates;
 import io.minikafka.broker.config.ListenerConfig;
 import io.minikafka.broker.handler.LoginHandler;
 import io.minikafka.broker.metadata.DeadLetterSources;
+import io.minikafka.broker.metadata.LocalMetadata;
 import io.minikafka.broker.metadata.MetadataCommand;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MetadataStore;
@@ -28,6 +29,7 @@ import io.minikafka.broker.security.SingleSignOn;
 import io.minikafka.broker.security.Users;
 import io.minikafka.broker.security.UsersOnly;
 import io.minikafka.broker.storage.DataFolder;
+import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.broker.tls.ClusterKey;
 import io.minikafka.broker.tls.TlsConfig;
 import io.minikafka.common.api.ConfiguredUser;
@@ -102,6 +104,15 @@ public final class SecurityStart {
         context.dispatcher.with(new LoginHandler(logins)).with(quotas);
         if (config.hasLogins() || config.hasAcls()) {
             context.dispatcher.with(new ChangeAudit(context.audit()));
+        }
+    }
+
+    /** Fails as {@link #serve} would for the identity providers and the stored users. */
+    void check(FileSystem files, MetadataImage stored) {
+        if (config.hasLogins()) {
+            Path folder = context.config.dataDir();
+            logins(new LocalMetadata(files, folder.resolve("topics.json"), context.worker)); // never loaded or changed
+            FirstUser.requireAdministrator(config, stored.security(), files, folder);
         }
     }
 

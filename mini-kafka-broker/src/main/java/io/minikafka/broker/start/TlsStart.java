@@ -86,6 +86,20 @@ final class TlsStart {
         return Optional.of(new Encryption(clients, EncryptedInbox::new, EncryptedOutbox::new, plain, brokers));
     }
 
+    /** Reads the files of a listener, unless its certificate has yet to be made. */
+    void check(ListenerConfig listener) throws IOException {
+        if (listener.tls().own().isEmpty()) {
+            made = madeCertificate().existing().orElse(null);
+        }
+        if (listener.tls().own().isPresent() || made != null) {
+            clients(listener);
+        }
+    }
+
+    private MadeCertificate madeCertificate() {
+        return new MadeCertificate(dataFolder.resolve("tls"), listeners.hosts(), context.clusterKey());
+    }
+
     private Encryption.Clients clients(ListenerConfig listener) throws IOException {
         TlsConfig tls = listener.tls();
         Optional<String> host = Stream.of(listener.advertised().host(), listener.host())
@@ -115,8 +129,7 @@ final class TlsStart {
         if (made != null) {
             return made;
         }
-        MadeCertificate certificate =
-                new MadeCertificate(dataFolder.resolve("tls"), listeners.hosts(), context.clusterKey());
+        MadeCertificate certificate = madeCertificate();
         made = certificate.renew(Instant.now());
         Runnable renew = () -> {
             try {

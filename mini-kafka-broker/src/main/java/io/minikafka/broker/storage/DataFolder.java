@@ -5,6 +5,7 @@ import io.minikafka.common.error.ErrorCode;
 import java.io.IOException;
 import java.io.SyncFailedException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.AccessMode;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -96,17 +97,54 @@ public final class DataFolder implements AutoCloseable {
             if (lock != null) {
                 lock.close();
             }
-            String remedy = e instanceof SyncFailedException
-                    ? ". Check the disk. Some shared and network mounts cannot sync a directory, so no write would be safe there:"
-                            + " set data.dir to a local file system, or give a container a volume"
-                    : "";
-            throw e instanceof BrokerException refused
-                    ? refused
-                    : new BrokerException(
-                            ErrorCode.KAFKA_STORAGE_ERROR,
-                            "data folder " + path + " cannot be used: " + reason(e) + remedy,
-                            e);
+            throw refusal(path, e);
         }
+    }
+
+    /**
+     * Throws as {@link #open} would for the owner, the format and the permissions of a folder. It only reads, and takes no lock. The
+     * process that has the folder open must not call it, because it would lose its lock on {@code meta.json}.
+     *
+     * @return the id of the cluster to which the folder belongs; empty for that of a single broker, and for a new one
+     */
+    public static Optional<String> check(Path path, int brokerId, FileSystem files) {
+        try {
+            Path existing = path;
+            while (!files.exists(existing)) {
+                existing = existing.toAbsolutePath().getParent();
+            }
+            if (!Files.isDirectory(existing)) {
+                throw new FileAlreadyExistsException(existing.toString());
+            }
+            List<Path> content = files.list(path);
+            requireNoForeignFiles(path, content);
+            Path meta = path.resolve(FolderMeta.FILE);
+            for (Path written : List.of(path.resolve(FolderLock.FILE), meta, existing)) {
+                if (files.exists(written)) {
+                    path.getFileSystem().provider().checkAccess(written, AccessMode.WRITE);
+                }
+            }
+            return content.contains(meta)
+                    ? Optional.of(FolderMeta.load(path, brokerId, files.read(meta)))
+                            .filter(FolderMeta::isInCluster)
+                            .map(FolderMeta::clusterId)
+                    : Optional.empty();
+        } catch (IOException | RuntimeException e) {
+            throw refusal(path, e);
+        }
+    }
+
+    private static BrokerException refusal(Path path, Exception e) {
+        String remedy = e instanceof SyncFailedException
+                ? ". Check the disk. Some shared and network mounts cannot sync a directory, so no write would be safe there:"
+                        + " set data.dir to a local file system, or give a container a volume"
+                : "";
+        return e instanceof BrokerException refused
+                ? refused
+                : new BrokerException(
+                        ErrorCode.KAFKA_STORAGE_ERROR,
+                        "data folder " + path + " cannot be used: " + reason(e) + remedy,
+                        e);
     }
 
     /**

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  */
 final class FolderLock implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(FolderLock.class);
-    private static final String FILE = ".lock";
+    static final String FILE = ".lock";
 
     /** A byte that no file has: where locks are mandatory the content stays readable. */
     private static final long LOCKED_BYTE = Long.MAX_VALUE - 1;

@@ -52,10 +52,23 @@ public final class MadeCertificate {
         return new MadeCertificate(folder, hosts, cluster).renew(Instant.now());
     }
 
+    /** The files that an earlier start has made, if there are any. Throws if they cannot be read. */
+    public Optional<KeyFiles> existing() throws IOException {
+        if (isMissing()) {
+            return Optional.empty();
+        }
+        files.read();
+        return Optional.of(files);
+    }
+
+    private boolean isMissing() {
+        return Files.notExists(files.key()) || Files.notExists(files.certificate());
+    }
+
     /** Makes key and certificate, unless there are some whose signer, names and end still fit. */
     public KeyFiles renew(Instant now) throws IOException {
         try {
-            if (Files.notExists(files.key()) || Files.notExists(files.certificate())) {
+            if (isMissing()) {
                 make();
             } else {
                 renewExisting(files.read().certificates(), now);

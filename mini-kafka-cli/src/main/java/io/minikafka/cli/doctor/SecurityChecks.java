@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Shows the problems that brokers have with their certificates and identity providers. Each broker knows only its own. */
+/** Shows the problems that brokers have with their certificates, identity providers and durability. Each broker knows only its own. */
 final class SecurityChecks {
     private SecurityChecks() {}
 

@@ -49,6 +49,13 @@ final class DifferentDefaultsTest {
                                             .endsWith(" on brokers 1, 3 and 5000 on broker 2"),
                                     line -> assertThat(line)
                                             .endsWith("num.partitions is 1 on brokers 1, 2 and 4 on broker 3")));
+
+            DamagedTopic.command(
+                    address, "topics", "create", "fast", "--config", "unclean.leader.election.enable=true");
+            assertThat(DamagedTopic.command(address, "doctor").out())
+                    .contains("broker 3: because of log.flush.policy=os")
+                    .doesNotContain("broker 1: because of log.flush.policy")
+                    .contains("enable=true, an election can lose acknowledged records of fast");
         }
     }
 

@@ -67,6 +67,8 @@ final class ArchiveTest {
         try {
             String address = awaitAddress(out);
 
+            assertThat(shell.run("./mini-kafka", "broker", "--check", "--config", "config/broker.properties"))
+                    .contains("mini-kafka would start: broker 1, data in ");
             shell.run("./mini-kafka", "topics", "create", "orders", "--bootstrap-server", address);
             assertThat(shell.run("./mini-kafka", "topics", "list", "--bootstrap-server", address))
                     .contains("orders");
