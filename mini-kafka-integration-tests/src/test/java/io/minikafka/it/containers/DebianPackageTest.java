@@ -54,7 +54,8 @@ final class DebianPackageTest {
         release = Release.ofLastCommit(folder);
         machine = Machine.start(folder, release);
         machine.write("/usr/bin/systemctl", Files.readString(Path.of("src/test/resources/containers/systemctl.sh")));
-        machine.run("chmod +x /usr/bin/systemctl; mkdir -p /run/systemd/system; " + INSTALL_JAVA);
+        machine.run("chmod +x /usr/bin/systemctl; ln -s systemctl /usr/bin/systemd-run; mkdir -p /run/systemd/system; "
+                + INSTALL_JAVA);
         assertThat(machine.run("dpkg --install /release/*.deb")).contains("systemctl enable --now mini-kafka");
     }
 
@@ -117,7 +118,7 @@ final class DebianPackageTest {
     }
 
     private void startOnAFreePort() throws IOException {
-        machine.run("sed -i 's/^port=.*/port=0/' /etc/mini-kafka/broker.properties; systemctl start mini-kafka");
+        machine.run("sed -i 's/^#*port=.*/port=0/' /etc/mini-kafka/broker.properties; systemctl start mini-kafka");
     }
 
     private String address() throws IOException {

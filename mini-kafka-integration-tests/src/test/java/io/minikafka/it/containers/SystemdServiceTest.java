@@ -143,6 +143,27 @@ final class SystemdServiceTest {
     }
 
     @Test
+    void anUpgradeKeepsTheOldBrokerRunningUntilTheNewOneWouldStart() throws IOException {
+        install("/old.deb");
+        restart();
+        produce();
+        String oldProcess = property("MainPID");
+        machine.run("""
+                mkdir /etc/systemd/system/mini-kafka.service.d
+                printf '[Service]\\nEnvironment=MINI_KAFKA_BROKER_ID=2\\n' >/etc/systemd/system/mini-kafka.service.d/id.conf
+                """);
+
+        String printed = machine.run("if apt-get install -y /new.deb 2>&1; then exit 1; fi");
+
+        assertThat(printed).contains("belongs to broker 1, this is broker 2", "the old broker goes on running");
+        assertThat(property("MainPID")).isEqualTo(oldProcess);
+        machine.run("echo MINI_KAFKA_BROKER_ID=1 >>/etc/mini-kafka/environment"); // it overrides the unit
+        machine.run(found("dpkg --configure mini-kafka", printed));
+        assertThat(property("MainPID")).isNotEqualTo(oldProcess);
+        assertServesTheRecord();
+    }
+
+    @Test
     void theLogAndTheDoctorNameBothDirectoriesWithData() throws IOException {
         install("/new.deb");
         restart();
