@@ -17,6 +17,7 @@ import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.RpcError;
 import io.minikafka.wire.MalformedMessageException;
 import io.minikafka.wire.WireReader;
+import io.minikafka.wire.WithError;
 import io.minikafka.wire.message.FetchResponse;
 import io.minikafka.wire.message.ProduceRequest;
 import io.minikafka.wire.message.ProduceResponse;
@@ -221,6 +222,18 @@ public final class KafkaCall<R> implements Responder<R> {
     /** The same for an element of a result, which may have no error. */
     public short code(Optional<RpcError> error) {
         return error.map(failure -> code(failure.code)).orElse(KafkaErrors.NONE);
+    }
+
+    /** Sets the code and the message of a response, or of a part of it, and returns {@code part}. */
+    public <P extends WithError> P setError(P part, BrokerException failure) {
+        part.setError(code(failure.code()), failure.getMessage());
+        return part;
+    }
+
+    /** Without an error, the message becomes null. */
+    public <P extends WithError> P setError(P part, Optional<RpcError> error) {
+        part.setError(code(error), error.map(failure -> failure.message).orElse(null));
+        return part;
     }
 
     public void reply(R answer) {

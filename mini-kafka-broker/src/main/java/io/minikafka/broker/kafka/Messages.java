@@ -1,6 +1,7 @@
 package io.minikafka.broker.kafka;
 
 import io.minikafka.common.TopicPartition;
+import io.minikafka.wire.WithError;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -47,17 +48,8 @@ public final class Messages {
                         partition.andThen(TopicPartition::topic), LinkedHashMap::new, Collectors.toList()));
     }
 
-    /** Answers a failed request with a response that has nothing but the error code. */
-    public static <Q, R> ApiHandler.Failure<Q, R> withCode(Supplier<R> empty, BiConsumer<Short, R> setter) {
-        return withMessage(empty, (code, message, answer) -> setter.accept(code, answer));
-    }
-
-    /** Answers a failed request with a response that has nothing but the error code and the message. */
-    public static <Q, R> ApiHandler.Failure<Q, R> withMessage(Supplier<R> empty, Setter<Short, String, R> setter) {
-        return (request, call, failure) -> {
-            R answer = empty.get();
-            setter.set(call.code(failure.code()), failure.getMessage(), answer);
-            return answer;
-        };
+    /** Answers a failed request with a response that has nothing but the error. */
+    public static <Q, R extends WithError> ApiHandler.Failure<Q, R> onlyError(Supplier<R> empty) {
+        return (request, call, failure) -> call.setError(empty.get(), failure);
     }
 }

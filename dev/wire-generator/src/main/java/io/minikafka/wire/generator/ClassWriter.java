@@ -20,7 +20,7 @@ final class ClassWriter {
                     .findAny()
                     .orElseThrow());
         } else {
-            writer.out.line("public final class " + message.name + " {");
+            writer.out.line("public final class " + message.name + writer.interfaceOf(message.root) + " {");
         }
         writer.members(message.root);
         writer.nestedClassesOf(message.root);
@@ -47,7 +47,7 @@ final class ClassWriter {
 
     /** Begins the class of a request that is sent. */
     private void clientRequest(MessageSpec response) {
-        boolean throttles = response.root.fields().stream().anyMatch(field -> field.name.equals("throttleTimeMs"));
+        boolean throttles = response.root.has("throttleTimeMs");
         out.line("public final class " + message.name + " implements ClientRequest<" + response.name + "> {");
         out.line("public static final ApiSpec API = " + message.apiSpec() + ";");
         out.emptyLine();
@@ -64,7 +64,7 @@ final class ClassWriter {
     /** All structs are classes directly inside that of the message, as in kafka-clients. */
     private void nestedClass(StructSpec struct) {
         out.emptyLine();
-        out.line("public static final class " + struct.name() + " {");
+        out.line("public static final class " + struct.name() + interfaceOf(struct) + " {");
         members(struct);
         out.line("}");
         nestedClassesOf(struct);
@@ -93,6 +93,27 @@ final class ClassWriter {
         if (message.isWritten) {
             new WriteCode(struct, out).write();
         }
+        if (takesError(struct)) {
+            errorSetter(struct);
+        }
+    }
+
+    private boolean takesError(StructSpec struct) {
+        return message.side == Side.BROKER && message.isWritten && struct.has("errorCode");
+    }
+
+    private String interfaceOf(StructSpec struct) {
+        return takesError(struct) ? " implements WithError" : "";
+    }
+
+    private void errorSetter(StructSpec struct) {
+        out.emptyLine();
+        out.line("public void setError(short code, String message) {");
+        out.line("this.errorCode = code;");
+        if (struct.has("errorMessage")) {
+            out.line("this.errorMessage = message;");
+        }
+        out.line("}");
     }
 
     /** What is only read never changes. What is written starts with the defaults, and its owner sets the rest. */

@@ -39,6 +39,10 @@ record StructSpec(
                 .toList();
     }
 
+    boolean has(String fieldName) {
+        return fields.stream().anyMatch(field -> field.name.equals(fieldName));
+    }
+
     String pathOf(FieldSpec field) {
         return path + "." + field.name;
     }

@@ -1,7 +1,7 @@
 package io.minikafka.broker.kafka.api;
 
 import static io.minikafka.broker.kafka.Messages.each;
-import static io.minikafka.broker.kafka.Messages.withMessage;
+import static io.minikafka.broker.kafka.Messages.onlyError;
 import static java.util.stream.Collectors.groupingBy;
 
 import io.minikafka.broker.kafka.KafkaApi;
@@ -62,10 +62,7 @@ final class AclApi {
                                     new DescribeAcls.Request(filter(request)),
                                     found -> described(found.acls));
                         },
-                        withMessage(DescribeAclsResponse::new, (code, message, answer) -> {
-                            answer.errorCode = code;
-                            answer.errorMessage = message;
-                        }),
+                        onlyError(DescribeAclsResponse::new),
                         DescribeAclsResponse::write)
                 .with(
                         KafkaApi.CREATE_ACLS,
@@ -129,12 +126,10 @@ final class AclApi {
         CreateAclsResponse answer = new CreateAclsResponse();
         List<Optional<RpcError>> success =
                 acls.accepted().stream().map(acl -> Optional.<RpcError>empty()).toList();
-        answer.results = acls.answers(success, (creation, error) -> Optional.of(error), (creation, error) -> {
-            AclCreationResult result = new AclCreationResult();
-            result.errorCode = call.code(error);
-            result.errorMessage = error.map(refusal -> refusal.message).orElse(null);
-            return result;
-        });
+        answer.results = acls.answers(
+                success,
+                (creation, error) -> Optional.of(error),
+                (creation, error) -> call.setError(new AclCreationResult(), error));
         return answer;
     }
 
@@ -162,12 +157,7 @@ final class AclApi {
                 filters.accepted().stream().map(filter -> deleted(filter, acls)).toList();
         answer.filterResults = filters.answers(
                 results,
-                (filter, error) -> {
-                    DeleteAclsFilterResult result = new DeleteAclsFilterResult();
-                    result.errorCode = call.code(error.code);
-                    result.errorMessage = error.message;
-                    return result;
-                },
+                (filter, error) -> call.setError(new DeleteAclsFilterResult(), Optional.of(error)),
                 (filter, result) -> result);
         return answer;
     }

@@ -14,7 +14,6 @@ import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.NamedOutcome;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
-import io.minikafka.common.rpc.RpcError;
 import io.minikafka.wire.message.AlterConfigsRequest;
 import io.minikafka.wire.message.AlterConfigsResponse;
 import io.minikafka.wire.message.IncrementalAlterConfigsRequest;
@@ -169,10 +168,7 @@ final class AlterConfigsApi {
                             new AlterConfigsResponse.AlterConfigsResourceResponse();
                     one.resourceType = resource.resourceType;
                     one.resourceName = resource.resourceName;
-                    one.errorCode = call.code(outcome.error);
-                    one.errorMessage =
-                            outcome.error.map(failure -> failure.message).orElse(null);
-                    return one;
+                    return call.setError(one, outcome.error);
                 });
         return answer;
     }
@@ -185,17 +181,12 @@ final class AlterConfigsApi {
         answer.responses = resources.answers(
                 results,
                 (resource, refusal) -> new NamedOutcome(resource.resourceName, Optional.of(refusal)),
-                (resource, outcome) -> answer(resource, outcome.error, call.code(outcome.error)));
-        return answer;
-    }
-
-    private static IncrementalAlterConfigsResponse.AlterConfigsResourceResponse answer(
-            IncrementalAlterConfigsRequest.AlterConfigsResource resource, Optional<RpcError> error, short code) {
-        var answer = new IncrementalAlterConfigsResponse.AlterConfigsResourceResponse();
-        answer.resourceType = resource.resourceType;
-        answer.resourceName = resource.resourceName;
-        answer.errorCode = code;
-        answer.errorMessage = error.map(failure -> failure.message).orElse(null);
+                (resource, outcome) -> {
+                    var one = new IncrementalAlterConfigsResponse.AlterConfigsResourceResponse();
+                    one.resourceType = resource.resourceType;
+                    one.resourceName = resource.resourceName;
+                    return call.setError(one, outcome.error);
+                });
         return answer;
     }
 }

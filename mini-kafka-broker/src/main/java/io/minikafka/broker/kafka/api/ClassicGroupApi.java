@@ -1,7 +1,7 @@
 package io.minikafka.broker.kafka.api;
 
 import static io.minikafka.broker.kafka.Messages.each;
-import static io.minikafka.broker.kafka.Messages.withCode;
+import static io.minikafka.broker.kafka.Messages.onlyError;
 
 import io.minikafka.broker.group.GroupCoordinator;
 import io.minikafka.broker.group.classic.Bytes;
@@ -63,19 +63,19 @@ record ClassicGroupApi(GroupCoordinator groups) {
                         KafkaApi.SYNC_GROUP,
                         SyncGroupRequest::new,
                         this::sync,
-                        withCode(SyncGroupResponse::new, (code, answer) -> answer.errorCode = code),
+                        onlyError(SyncGroupResponse::new),
                         SyncGroupResponse::write)
                 .with(
                         KafkaApi.HEARTBEAT,
                         HeartbeatRequest::new,
                         this::heartbeat,
-                        withCode(HeartbeatResponse::new, (code, answer) -> answer.errorCode = code),
+                        onlyError(HeartbeatResponse::new),
                         HeartbeatResponse::write)
                 .with(
                         KafkaApi.LEAVE_GROUP,
                         LeaveGroupRequest::new,
                         this::leave,
-                        withCode(LeaveGroupResponse::new, (code, answer) -> answer.errorCode = code),
+                        onlyError(LeaveGroupResponse::new),
                         LeaveGroupResponse::write);
     }
 

@@ -1,6 +1,6 @@
 package io.minikafka.broker.kafka.api;
 
-import static io.minikafka.broker.kafka.Messages.withMessage;
+import static io.minikafka.broker.kafka.Messages.onlyError;
 
 import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
@@ -38,19 +38,13 @@ record ClusterApi(BrokerAddresses addresses) {
                         KafkaApi.DESCRIBE_CLUSTER,
                         DescribeClusterRequest::new,
                         this::describeCluster,
-                        withMessage(DescribeClusterResponse::new, (code, message, answer) -> {
-                            answer.errorCode = code;
-                            answer.errorMessage = message;
-                        }),
+                        onlyError(DescribeClusterResponse::new),
                         DescribeClusterResponse::write)
                 .with(
                         KafkaApi.LIST_PARTITION_REASSIGNMENTS,
                         ListPartitionReassignmentsRequest::new,
                         ClusterApi::listReassignments,
-                        withMessage(ListPartitionReassignmentsResponse::new, (code, message, answer) -> {
-                            answer.errorCode = code;
-                            answer.errorMessage = message;
-                        }),
+                        onlyError(ListPartitionReassignmentsResponse::new),
                         ListPartitionReassignmentsResponse::write);
     }
 

@@ -2,7 +2,7 @@ package io.minikafka.broker.kafka.api;
 
 import static io.minikafka.broker.kafka.Messages.byTopic;
 import static io.minikafka.broker.kafka.Messages.each;
-import static io.minikafka.broker.kafka.Messages.withMessage;
+import static io.minikafka.broker.kafka.Messages.onlyError;
 
 import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
@@ -46,10 +46,7 @@ final class ClusterChangesApi {
                         KafkaApi.ALTER_PARTITION_REASSIGNMENTS,
                         AlterPartitionReassignmentsRequest::new,
                         ClusterChangesApi::reassign,
-                        withMessage(AlterPartitionReassignmentsResponse::new, (code, message, answer) -> {
-                            answer.errorCode = code;
-                            answer.errorMessage = message;
-                        }),
+                        onlyError(AlterPartitionReassignmentsResponse::new),
                         AlterPartitionReassignmentsResponse::write)
                 .with(
                         KafkaApi.UNREGISTER_BROKER,
@@ -58,10 +55,7 @@ final class ClusterChangesApi {
                                 ApiMethod.REMOVE_BROKER,
                                 new RemoveBroker.Request(request.brokerId).withRequireOtherCopies(true),
                                 removed -> new UnregisterBrokerResponse()),
-                        withMessage(UnregisterBrokerResponse::new, (code, message, answer) -> {
-                            answer.errorCode = code;
-                            answer.errorMessage = message;
-                        }),
+                        onlyError(UnregisterBrokerResponse::new),
                         UnregisterBrokerResponse::write);
     }
 
@@ -85,10 +79,7 @@ final class ClusterChangesApi {
                                 topic.topic = name;
                                 topic.partitionResult = each(outcomes, PartitionResult::new, (outcome, one) -> {
                                     one.partitionId = outcome.partition.partition();
-                                    one.errorCode = call.code(outcome.error);
-                                    one.errorMessage = outcome.error
-                                            .map(failure -> failure.message)
-                                            .orElse(null);
+                                    call.setError(one, outcome.error);
                                 });
                             });
                     return answer;
@@ -108,8 +99,7 @@ final class ClusterChangesApi {
             one.topic = topic.topic;
             one.partitionResult = each(topic.partitions, PartitionResult::new, (partition, result) -> {
                 result.partitionId = partition;
-                result.errorCode = call.code(failure.code());
-                result.errorMessage = failure.getMessage();
+                call.setError(result, failure);
             });
         });
         return answer;
@@ -136,10 +126,7 @@ final class ClusterChangesApi {
                                 topic.partitions =
                                         each(outcomes, ReassignablePartitionResponse::new, (outcome, one) -> {
                                             one.partitionIndex = outcome.partition.partition();
-                                            one.errorCode = call.code(outcome.error);
-                                            one.errorMessage = outcome.error
-                                                    .map(failure -> failure.message)
-                                                    .orElse(null);
+                                            call.setError(one, outcome.error);
                                         });
                             });
                     return answer;

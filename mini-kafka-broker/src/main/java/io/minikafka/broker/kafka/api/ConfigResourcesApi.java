@@ -1,6 +1,6 @@
 package io.minikafka.broker.kafka.api;
 
-import static io.minikafka.broker.kafka.Messages.withCode;
+import static io.minikafka.broker.kafka.Messages.onlyError;
 
 import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaHandlers;
@@ -21,7 +21,7 @@ record ConfigResourcesApi(TopicRegistry registry, ConfigViews configs, int broke
                 ListConfigResourcesRequest::new,
                 (request, call) -> call.reply(resources(
                         call.client().access().ofCluster(AclOperation.DESCRIBE_CONFIGS), request, call.version())),
-                withCode(ListConfigResourcesResponse::new, (code, answer) -> answer.errorCode = code),
+                onlyError(ListConfigResourcesResponse::new),
                 ListConfigResourcesResponse::write);
     }
 

@@ -179,9 +179,7 @@ public record ConsumerGroupApi(GroupCoordinator groups, TopicRegistry topics, bo
         var answer = new ConsumerGroupDescribeResponse.DescribedGroup();
         answer.groupId = group.group().groupId();
         if (group.refusal().isPresent()) {
-            answer.errorCode = call.code(group.refusal());
-            answer.errorMessage = group.refusal().get().message;
-            return answer;
+            return call.setError(answer, group.refusal());
         }
         if (group.group().state() == GroupState.DEAD || group.group().type() != GroupType.CONSUMER) {
             answer.errorCode = call.code(ErrorCode.GROUP_ID_NOT_FOUND);
@@ -232,8 +230,7 @@ public record ConsumerGroupApi(GroupCoordinator groups, TopicRegistry topics, bo
         ConsumerGroupDescribeResponse answer = new ConsumerGroupDescribeResponse();
         answer.groups = each(request.groupIds, ConsumerGroupDescribeResponse.DescribedGroup::new, (id, group) -> {
             group.groupId = id;
-            group.errorCode = call.code(failure.code());
-            group.errorMessage = failure.getMessage();
+            call.setError(group, failure);
         });
         return answer;
     }

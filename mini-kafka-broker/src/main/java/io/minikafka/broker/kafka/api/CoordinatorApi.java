@@ -1,6 +1,6 @@
 package io.minikafka.broker.kafka.api;
 
-import static io.minikafka.broker.kafka.Messages.withCode;
+import static io.minikafka.broker.kafka.Messages.onlyError;
 
 import io.minikafka.broker.handler.CoordinatorFinder;
 import io.minikafka.broker.kafka.KafkaApi;
@@ -43,7 +43,7 @@ record CoordinatorApi(CoordinatorFinder finder) {
                         KafkaApi.INIT_PRODUCER_ID,
                         InitProducerIdRequest::new,
                         CoordinatorApi::initProducerId,
-                        withCode(InitProducerIdResponse::new, (code, answer) -> answer.errorCode = code),
+                        onlyError(InitProducerIdResponse::new),
                         InitProducerIdResponse::write);
     }
 
@@ -97,8 +97,7 @@ record CoordinatorApi(CoordinatorFinder finder) {
     private static Coordinator none(String key, KafkaCall<?> call, BrokerException failure) {
         Coordinator coordinator = new Coordinator();
         coordinator.key = key;
-        coordinator.errorCode = call.code(failure.code());
-        coordinator.errorMessage = failure.getMessage();
+        call.setError(coordinator, failure);
         coordinator.nodeId = -1;
         coordinator.port = -1;
         return coordinator;
@@ -108,8 +107,7 @@ record CoordinatorApi(CoordinatorFinder finder) {
             FindCoordinatorRequest request, KafkaCall<FindCoordinatorResponse> call, BrokerException failure) {
         FindCoordinatorResponse answer = new FindCoordinatorResponse();
         if (call.version() < SEVERAL_KEYS) {
-            answer.errorCode = call.code(failure.code());
-            answer.errorMessage = failure.getMessage();
+            call.setError(answer, failure);
             answer.nodeId = -1;
             answer.port = -1;
         } else {

@@ -62,10 +62,7 @@ record CreatePartitionsApi(TopicRegistry registry, ReplicaAssignments assignment
                 results, (topic, refusal) -> new NamedOutcome(topic.name, Optional.of(refusal)), (topic, outcome) -> {
                     CreatePartitionsTopicResult one = new CreatePartitionsTopicResult();
                     one.name = outcome.name;
-                    one.errorCode = call.code(outcome.error);
-                    one.errorMessage =
-                            outcome.error.map(failure -> failure.message).orElse(null);
-                    return one;
+                    return call.setError(one, outcome.error);
                 });
         return answer;
     }

@@ -94,8 +94,7 @@ record CreateTopicsApi(ConfigViews configs, ReplicaAssignments assignments) {
     private CreatableTopicResult answer(CreateTopics.Created created, KafkaCall<?> call) {
         CreatableTopicResult answer = new CreatableTopicResult();
         answer.name = created.name;
-        answer.errorCode = call.code(created.error);
-        answer.errorMessage = created.error.map(failure -> failure.message).orElse(null);
+        call.setError(answer, created.error);
         answer.topicId = created.topicId.map(TopicIds::uuid).orElse(WireReader.ZERO_UUID);
         answer.numPartitions = created.partitions;
         answer.replicationFactor = (short) created.replicationFactor;

@@ -74,7 +74,7 @@ final class DescribeConfigsApi {
             DescribeConfigsRequest request, KafkaCall<DescribeConfigsResponse> call, BrokerException failure) {
         DescribeConfigsResponse answer = new DescribeConfigsResponse();
         answer.results = request.resources.stream()
-                .map(resource -> failed(resource, call, failure))
+                .map(resource -> call.setError(result(resource), failure))
                 .toList();
         return answer;
     }
@@ -90,7 +90,7 @@ final class DescribeConfigsApi {
                     .toList();
             return result;
         } catch (BrokerException e) {
-            return failed(resource, call, e);
+            return call.setError(result(resource), e);
         }
     }
 
@@ -186,14 +186,6 @@ final class DescribeConfigsApi {
         DescribeConfigsResult result = new DescribeConfigsResult();
         result.resourceType = resource.resourceType;
         result.resourceName = resource.resourceName;
-        return result;
-    }
-
-    private static DescribeConfigsResult failed(
-            DescribeConfigsResource resource, KafkaCall<?> call, BrokerException failure) {
-        DescribeConfigsResult result = result(resource);
-        result.errorCode = call.code(failure.code());
-        result.errorMessage = failure.getMessage();
         return result;
     }
 

@@ -1,7 +1,7 @@
 package io.minikafka.broker.kafka.api;
 
 import static io.minikafka.broker.kafka.Messages.each;
-import static io.minikafka.broker.kafka.Messages.withCode;
+import static io.minikafka.broker.kafka.Messages.onlyError;
 
 import io.minikafka.broker.group.GroupCoordinator;
 import io.minikafka.broker.group.model.GroupDescription;
@@ -45,7 +45,7 @@ public record GroupAdminApi(GroupCoordinator groups) {
                         KafkaApi.LIST_GROUPS,
                         ListGroupsRequest::new,
                         this::list,
-                        withCode(ListGroupsResponse::new, (code, answer) -> answer.errorCode = code),
+                        onlyError(ListGroupsResponse::new),
                         ListGroupsResponse::write)
                 .with(
                         KafkaApi.DESCRIBE_GROUPS,
@@ -111,9 +111,7 @@ public record GroupAdminApi(GroupCoordinator groups) {
         DescribedGroup answer = new DescribedGroup();
         answer.groupId = group.group().groupId();
         if (group.refusal().isPresent()) {
-            answer.errorCode = call.code(group.refusal());
-            answer.errorMessage = group.refusal().get().message;
-            return answer;
+            return call.setError(answer, group.refusal());
         }
         if (group.group().state() == GroupState.DEAD || group.group().type() != GroupType.CLASSIC) {
             answer.groupState = GroupState.DEAD.kafkaName();

@@ -1,7 +1,7 @@
 package io.minikafka.broker.kafka.api;
 
 import static io.minikafka.broker.kafka.Messages.each;
-import static io.minikafka.broker.kafka.Messages.withCode;
+import static io.minikafka.broker.kafka.Messages.onlyError;
 
 import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
@@ -34,7 +34,7 @@ record MetadataApi(TopicRegistry topics) {
                 KafkaApi.METADATA,
                 MetadataRequest::new,
                 this::metadata,
-                withCode(MetadataResponse::new, (code, answer) -> answer.errorCode = code),
+                onlyError(MetadataResponse::new),
                 MetadataResponse::write);
     }
 

@@ -2,7 +2,7 @@ package io.minikafka.broker.kafka.api;
 
 import static io.minikafka.broker.kafka.Messages.byTopic;
 import static io.minikafka.broker.kafka.Messages.each;
-import static io.minikafka.broker.kafka.Messages.withCode;
+import static io.minikafka.broker.kafka.Messages.onlyError;
 
 import io.minikafka.broker.group.GroupCoordinator;
 import io.minikafka.broker.kafka.KafkaApi;
@@ -55,7 +55,7 @@ record OffsetCommitApi(GroupCoordinator groups, TopicRegistry topics) {
                         KafkaApi.OFFSET_DELETE,
                         OffsetDeleteRequest::new,
                         (request, call) -> delete(request, call, handlers.dispatcher()),
-                        withCode(OffsetDeleteResponse::new, (code, answer) -> answer.errorCode = code),
+                        onlyError(OffsetDeleteResponse::new),
                         OffsetDeleteResponse::write);
     }
 

@@ -1,5 +1,7 @@
 package io.minikafka.broker.kafka.api;
 
+import static io.minikafka.broker.kafka.Messages.onlyError;
+
 import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaHandlers;
@@ -29,7 +31,7 @@ record QuorumApi(BrokerAddresses addresses) {
                 KafkaApi.DESCRIBE_QUORUM,
                 DescribeQuorumRequest::new,
                 this::describe,
-                (request, call, failure) -> failed(call, failure),
+                onlyError(DescribeQuorumResponse::new),
                 DescribeQuorumResponse::write);
     }
 
@@ -60,8 +62,8 @@ record QuorumApi(BrokerAddresses addresses) {
 
     private static DescribeQuorumResponse ofCluster(DescribeCluster.Result cluster, KafkaCall<?> call) {
         if (cluster.quorum.isEmpty()) {
-            return failed(
-                    call,
+            return call.setError(
+                    new DescribeQuorumResponse(),
                     BrokerException.ofElement(ErrorCode.NOT_LEADER_OR_FOLLOWER, "the cluster has no controller now"));
         }
         List<DescribeQuorumResponse.Node> nodes = cluster.brokers.stream()
@@ -106,12 +108,5 @@ record QuorumApi(BrokerAddresses addresses) {
         node.nodeId = id;
         node.listeners = List.of(listener);
         return node;
-    }
-
-    private static DescribeQuorumResponse failed(KafkaCall<?> call, BrokerException failure) {
-        DescribeQuorumResponse answer = new DescribeQuorumResponse();
-        answer.errorCode = call.code(failure.code());
-        answer.errorMessage = failure.getMessage();
-        return answer;
     }
 }

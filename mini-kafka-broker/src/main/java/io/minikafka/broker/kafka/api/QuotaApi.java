@@ -53,8 +53,7 @@ final class QuotaApi {
                         },
                         (request, call, failure) -> {
                             DescribeClientQuotasResponse answer = new DescribeClientQuotasResponse();
-                            answer.errorCode = call.code(failure.code());
-                            answer.errorMessage = failure.getMessage();
+                            call.setError(answer, failure);
                             answer.entries = null;
                             return answer;
                         },
@@ -191,9 +190,7 @@ final class QuotaApi {
         answer.entries = changes.answers(
                 outcomes, (entry, error) -> new AlterQuotas.Outcome(Optional.of(error)), (entry, outcome) -> {
                     AlterClientQuotasResponse.EntryData result = new AlterClientQuotasResponse.EntryData();
-                    result.errorCode = call.code(outcome.error);
-                    result.errorMessage =
-                            outcome.error.map(error -> error.message).orElse(null);
+                    call.setError(result, outcome.error);
                     result.entity =
                             entry.entity.stream().map(QuotaApi::answered).toList();
                     return result;

@@ -1,7 +1,6 @@
 package io.minikafka.broker.kafka.api;
 
-import static io.minikafka.broker.kafka.Messages.withCode;
-import static io.minikafka.broker.kafka.Messages.withMessage;
+import static io.minikafka.broker.kafka.Messages.onlyError;
 
 import io.minikafka.broker.connection.ClientName;
 import io.minikafka.broker.health.OncePerMinute;
@@ -40,16 +39,13 @@ final class SaslApi {
                         KafkaApi.SASL_HANDSHAKE,
                         SaslHandshakeRequest::new,
                         this::handshake,
-                        withCode(SaslHandshakeResponse::new, (code, answer) -> answer.errorCode = code),
+                        onlyError(SaslHandshakeResponse::new),
                         SaslHandshakeResponse::write)
                 .with(
                         KafkaApi.SASL_AUTHENTICATE,
                         SaslAuthenticateRequest::new,
                         this::authenticate,
-                        withMessage(SaslAuthenticateResponse::new, (code, message, answer) -> {
-                            answer.errorCode = code;
-                            answer.errorMessage = message;
-                        }),
+                        onlyError(SaslAuthenticateResponse::new),
                         SaslAuthenticateResponse::write);
     }
 

@@ -1,6 +1,6 @@
 package io.minikafka.broker.kafka.api;
 
-import static io.minikafka.broker.kafka.Messages.withMessage;
+import static io.minikafka.broker.kafka.Messages.onlyError;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
@@ -42,10 +42,7 @@ final class ScramCredentialsApi {
                                 ApiMethod.DESCRIBE_USERS,
                                 new DescribeUsers.Request(),
                                 known -> describe(request, known, call)),
-                        withMessage(DescribeUserScramCredentialsResponse::new, (code, message, answer) -> {
-                            answer.errorCode = code;
-                            answer.errorMessage = message;
-                        }),
+                        onlyError(DescribeUserScramCredentialsResponse::new),
                         DescribeUserScramCredentialsResponse::write)
                 .with(
                         KafkaApi.ALTER_USER_SCRAM_CREDENTIALS,

@@ -1,7 +1,7 @@
 package io.minikafka.broker.kafka.api;
 
 import static io.minikafka.broker.kafka.Messages.each;
-import static io.minikafka.broker.kafka.Messages.withCode;
+import static io.minikafka.broker.kafka.Messages.onlyError;
 
 import com.google.re2j.Pattern;
 import io.minikafka.broker.group.model.ClientRegex;
@@ -46,7 +46,7 @@ record TransactionAdminApi(TransactionCoordinator coordinator) {
                         KafkaApi.LIST_TRANSACTIONS,
                         ListTransactionsRequest::new,
                         this::list,
-                        withCode(ListTransactionsResponse::new, (code, answer) -> answer.errorCode = code),
+                        onlyError(ListTransactionsResponse::new),
                         ListTransactionsResponse::write)
                 .with(
                         KafkaApi.DESCRIBE_TRANSACTIONS,
@@ -58,7 +58,8 @@ record TransactionAdminApi(TransactionCoordinator coordinator) {
                         KafkaApi.DESCRIBE_PRODUCERS,
                         DescribeProducersRequest::new,
                         TransactionAdminApi::describeProducers,
-                        (request, call, failure) -> producers(request, () -> failed(call, failure)),
+                        (request, call, failure) ->
+                                producers(request, () -> call.setError(new PartitionResponse(), failure)),
                         DescribeProducersResponse::write);
     }
 
@@ -173,8 +174,7 @@ record TransactionAdminApi(TransactionCoordinator coordinator) {
 
     private static PartitionResponse producers(DescribeProducers.Partition described, KafkaCall<?> call) {
         PartitionResponse answer = new PartitionResponse();
-        answer.errorCode = call.code(described.error);
-        answer.errorMessage = described.error.map(error -> error.message).orElse(null);
+        call.setError(answer, described.error);
         answer.activeProducers = each(described.producers, ProducerState::new, (producer, state) -> {
             state.producerId = producer.producerId;
             state.producerEpoch = producer.producerEpoch;
@@ -183,13 +183,6 @@ record TransactionAdminApi(TransactionCoordinator coordinator) {
             state.coordinatorEpoch = producer.coordinatorEpoch;
             state.currentTxnStartOffset = producer.currentTxnStartOffset;
         });
-        return answer;
-    }
-
-    private static PartitionResponse failed(KafkaCall<?> call, BrokerException failure) {
-        PartitionResponse answer = new PartitionResponse();
-        answer.errorCode = call.code(failure.code());
-        answer.errorMessage = failure.getMessage();
         return answer;
     }
 }

@@ -1,7 +1,7 @@
 package io.minikafka.broker.kafka.api;
 
 import static io.minikafka.broker.kafka.Messages.each;
-import static io.minikafka.broker.kafka.Messages.withCode;
+import static io.minikafka.broker.kafka.Messages.onlyError;
 
 import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
@@ -53,13 +53,13 @@ record TransactionApi(TransactionCoordinator coordinator, TopicRegistry topics) 
                         KafkaApi.ADD_OFFSETS_TO_TXN,
                         AddOffsetsToTxnRequest::new,
                         this::addOffsets,
-                        withCode(AddOffsetsToTxnResponse::new, (code, answer) -> answer.errorCode = code),
+                        onlyError(AddOffsetsToTxnResponse::new),
                         AddOffsetsToTxnResponse::write)
                 .with(
                         KafkaApi.END_TXN,
                         EndTxnRequest::new,
                         this::end,
-                        withCode(EndTxnResponse::new, (code, answer) -> answer.errorCode = code),
+                        onlyError(EndTxnResponse::new),
                         EndTxnResponse::write);
     }
 

@@ -1,6 +1,7 @@
 package io.minikafka.broker.feature.queue.api;
 
-import static io.minikafka.broker.kafka.Messages.withMessage;
+import static io.minikafka.broker.kafka.Messages.each;
+import static io.minikafka.broker.kafka.Messages.onlyError;
 
 import io.minikafka.broker.feature.queue.Queues;
 import io.minikafka.broker.feature.queue.api.ShareAcknowledgements.Batch;
@@ -32,10 +33,7 @@ record ShareAcknowledgeApi(TopicRegistry topics, Supplier<Queues> queues, ShareS
                 KafkaApi.SHARE_ACKNOWLEDGE,
                 ShareAcknowledgeRequest::new,
                 this::acknowledge,
-                withMessage(ShareAcknowledgeResponse::new, (code, message, answer) -> {
-                    answer.errorCode = code;
-                    answer.errorMessage = message;
-                }),
+                onlyError(ShareAcknowledgeResponse::new),
                 ShareAcknowledgeResponse::write);
     }
 
@@ -85,8 +83,7 @@ record ShareAcknowledgeApi(TopicRegistry topics, Supplier<Queues> queues, ShareS
             data.partitionIndex = key.partition();
             byTopic.computeIfAbsent(key.topicId(), id -> new ArrayList<>()).add(data);
             outcome.ifPresent(failure -> {
-                data.errorCode = call.code(failure.code());
-                data.errorMessage = failure.getMessage();
+                call.setError(data, failure);
                 Optional<CurrentLeader> leader = call.leaderIn(failure);
                 data.currentLeader.leaderId = leader.map(named -> named.id).orElse(-1);
                 data.currentLeader.leaderEpoch =
@@ -98,12 +95,9 @@ record ShareAcknowledgeApi(TopicRegistry topics, Supplier<Queues> queues, ShareS
         ShareAcknowledgeResponse response(int lockMs) {
             ShareAcknowledgeResponse response = new ShareAcknowledgeResponse();
             response.acquisitionLockTimeoutMs = lockMs;
-            response.responses = new ArrayList<>();
-            byTopic.forEach((id, partitions) -> {
-                ShareAcknowledgeTopicResponse topic = new ShareAcknowledgeTopicResponse();
+            response.responses = each(byTopic, ShareAcknowledgeTopicResponse::new, (id, partitions, topic) -> {
                 topic.topicId = id;
                 topic.partitions = partitions;
-                response.responses.add(topic);
             });
             response.nodeEndpoints = leaders.endpoints(named -> {
                 ShareAcknowledgeResponse.NodeEndpoint endpoint = new ShareAcknowledgeResponse.NodeEndpoint();

@@ -1,5 +1,7 @@
 package io.minikafka.broker.feature.queue.api;
 
+import static io.minikafka.broker.kafka.Messages.each;
+
 import io.minikafka.broker.feature.queue.Delivery;
 import io.minikafka.broker.feature.queue.core.Acquired;
 import io.minikafka.broker.kafka.KafkaApi;
@@ -46,8 +48,7 @@ final class ShareFetchAnswer {
     /** The partition cannot be read. */
     void failed(PartitionKey key, BrokerException failure) {
         PartitionData data = data(key);
-        data.errorCode = call.code(failure.code());
-        data.errorMessage = failure.getMessage();
+        call.setError(data, failure);
         nameLeader(data, failure);
     }
 
@@ -96,12 +97,9 @@ final class ShareFetchAnswer {
     ShareFetchResponse response(int lockMs) {
         ShareFetchResponse response = new ShareFetchResponse();
         response.acquisitionLockTimeoutMs = lockMs;
-        response.responses = new ArrayList<>();
-        byTopic.forEach((id, partitions) -> {
-            ShareFetchableTopicResponse topic = new ShareFetchableTopicResponse();
+        response.responses = each(byTopic, ShareFetchableTopicResponse::new, (id, partitions, topic) -> {
             topic.topicId = id;
             topic.partitions = List.copyOf(partitions.values());
-            response.responses.add(topic);
         });
         response.nodeEndpoints = leaders.endpoints(ShareFetchAnswer::endpoint);
         return response;

@@ -1,5 +1,7 @@
 package io.minikafka.broker.feature.queue.api;
 
+import static io.minikafka.broker.kafka.Messages.onlyError;
+
 import io.minikafka.broker.feature.queue.Delivery;
 import io.minikafka.broker.feature.queue.FetchParams;
 import io.minikafka.broker.feature.queue.Queues;
@@ -42,7 +44,7 @@ record ShareFetchApi(TopicRegistry topics, Supplier<Queues> queues, ShareSession
                 KafkaApi.SHARE_FETCH,
                 ShareFetchRequest::new,
                 this::serve,
-                ShareFetchApi::failed,
+                onlyError(ShareFetchResponse::new),
                 ShareFetchResponse::write);
     }
 
@@ -174,13 +176,5 @@ record ShareFetchApi(TopicRegistry topics, Supplier<Queues> queues, ShareSession
             }
         }
         return batches;
-    }
-
-    private static ShareFetchResponse failed(
-            ShareFetchRequest request, KafkaCall<ShareFetchResponse> call, BrokerException failure) {
-        ShareFetchResponse response = new ShareFetchResponse();
-        response.errorCode = call.code(failure.code());
-        response.errorMessage = failure.getMessage();
-        return response;
     }
 }

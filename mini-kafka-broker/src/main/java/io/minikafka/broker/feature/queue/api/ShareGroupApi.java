@@ -1,6 +1,7 @@
 package io.minikafka.broker.feature.queue.api;
 
-import static io.minikafka.broker.kafka.Messages.withMessage;
+import static io.minikafka.broker.kafka.Messages.each;
+import static io.minikafka.broker.kafka.Messages.onlyError;
 
 import io.minikafka.broker.feature.queue.group.ShareGroups;
 import io.minikafka.broker.feature.queue.group.ShareHeartbeat;
@@ -41,10 +42,7 @@ record ShareGroupApi(GroupCoordinator groups, TopicRegistry topics) {
                         KafkaApi.SHARE_GROUP_HEARTBEAT,
                         ShareGroupHeartbeatRequest::new,
                         this::heartbeat,
-                        withMessage(ShareGroupHeartbeatResponse::new, (code, message, answer) -> {
-                            answer.errorCode = code;
-                            answer.errorMessage = message;
-                        }),
+                        onlyError(ShareGroupHeartbeatResponse::new),
                         ShareGroupHeartbeatResponse::write)
                 .with(
                         KafkaApi.SHARE_GROUP_DESCRIBE,
@@ -111,18 +109,16 @@ record ShareGroupApi(GroupCoordinator groups, TopicRegistry topics) {
             GroupDescription group,
             KafkaCall<?> call,
             Function<String, Optional<ShareGroupDescribeResponse.TopicPartitions>> assigned) {
-        String id = group.group().groupId();
+        DescribedGroup answer = new DescribedGroup();
+        answer.groupId = group.group().groupId();
         if (group.refusal().isPresent()) {
-            return failed(id, call.code(group.refusal()), group.refusal().get().message);
+            return call.setError(answer, group.refusal());
         }
         if (group.group().type() != GroupType.SHARE) {
-            return failed(
-                    id,
-                    call.code(ErrorCode.GROUP_ID_NOT_FOUND),
-                    GroupAdminApi.notFound(group.group(), GroupType.SHARE));
+            answer.setError(
+                    call.code(ErrorCode.GROUP_ID_NOT_FOUND), GroupAdminApi.notFound(group.group(), GroupType.SHARE));
+            return answer;
         }
-        DescribedGroup answer = new DescribedGroup();
-        answer.groupId = id;
         answer.groupState = group.group().state().kafkaName();
         answer.groupEpoch = group.epoch();
         answer.assignmentEpoch = group.epoch();
@@ -155,20 +151,13 @@ record ShareGroupApi(GroupCoordinator groups, TopicRegistry topics) {
         });
     }
 
-    private static DescribedGroup failed(String groupId, short errorCode, String message) {
-        DescribedGroup group = new DescribedGroup();
-        group.groupId = groupId;
-        group.errorCode = errorCode;
-        group.errorMessage = message;
-        return group;
-    }
-
     private static ShareGroupDescribeResponse notDescribed(
             ShareGroupDescribeRequest request, KafkaCall<ShareGroupDescribeResponse> call, BrokerException failure) {
         ShareGroupDescribeResponse answer = new ShareGroupDescribeResponse();
-        answer.groups = request.groupIds.stream()
-                .map(id -> failed(id, call.code(failure.code()), failure.getMessage()))
-                .toList();
+        answer.groups = each(request.groupIds, DescribedGroup::new, (id, group) -> {
+            group.groupId = id;
+            call.setError(group, failure);
+        });
         return answer;
     }
 }

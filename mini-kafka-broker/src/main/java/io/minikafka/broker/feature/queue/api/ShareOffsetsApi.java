@@ -1,6 +1,7 @@
 package io.minikafka.broker.feature.queue.api;
 
-import static io.minikafka.broker.kafka.Messages.withMessage;
+import static io.minikafka.broker.kafka.Messages.each;
+import static io.minikafka.broker.kafka.Messages.onlyError;
 
 import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
@@ -54,19 +55,13 @@ record ShareOffsetsApi(TopicRegistry topics) {
                         KafkaApi.ALTER_SHARE_GROUP_OFFSETS,
                         AlterShareGroupOffsetsRequest::new,
                         this::alter,
-                        withMessage(AlterShareGroupOffsetsResponse::new, (code, message, answer) -> {
-                            answer.errorCode = code;
-                            answer.errorMessage = message;
-                        }),
+                        onlyError(AlterShareGroupOffsetsResponse::new),
                         AlterShareGroupOffsetsResponse::write)
                 .with(
                         KafkaApi.DELETE_SHARE_GROUP_OFFSETS,
                         DeleteShareGroupOffsetsRequest::new,
                         this::delete,
-                        withMessage(DeleteShareGroupOffsetsResponse::new, (code, message, answer) -> {
-                            answer.errorCode = code;
-                            answer.errorMessage = message;
-                        }),
+                        onlyError(DeleteShareGroupOffsetsResponse::new),
                         DeleteShareGroupOffsetsResponse::write);
     }
 
@@ -85,13 +80,13 @@ record ShareOffsetsApi(TopicRegistry topics) {
     /** As in Kafka, a group that is no share group has no offsets, and no error. */
     private DescribeShareGroupOffsetsResponseGroup described(
             DescribeQueues.Group group, DescribeShareGroupOffsetsRequestGroup asked, KafkaCall<?> call) {
+        var answer = new DescribeShareGroupOffsetsResponseGroup();
+        answer.groupId = group.groupId;
         if (group.error.isPresent() && group.error.get().code != ErrorCode.GROUP_ID_NOT_FOUND) {
-            return failed(group.groupId, call.code(group.error), group.error.get().message);
+            return call.setError(answer, group.error);
         }
         Map<TopicPartition, DescribeQueues.Progress> known = new HashMap<>();
         group.partitions.forEach(partition -> known.put(partition.partition, partition.progress));
-        var answer = new DescribeShareGroupOffsetsResponseGroup();
-        answer.groupId = group.groupId;
         answer.topics = new ArrayList<>();
         if (asked.topics == null) {
             ConsumerGroupApi.byTopic(known.keySet())
@@ -125,19 +120,10 @@ record ShareOffsetsApi(TopicRegistry topics) {
             partition.startOffset = hasBegun ? progress.startOffset : -1;
             partition.leaderEpoch = -1;
             partition.lag = hasBegun && !progress.lagUnknown ? progress.lag : -1;
-            partition.errorCode = call.code(refusal);
-            partition.errorMessage = message(refusal);
+            call.setError(partition, refusal);
             topic.partitions.add(partition);
         }
         return topic;
-    }
-
-    private static DescribeShareGroupOffsetsResponseGroup failed(String groupId, short errorCode, String message) {
-        var group = new DescribeShareGroupOffsetsResponseGroup();
-        group.groupId = groupId;
-        group.errorCode = errorCode;
-        group.errorMessage = message;
-        return group;
     }
 
     private static DescribeShareGroupOffsetsResponse notDescribed(
@@ -145,9 +131,10 @@ record ShareOffsetsApi(TopicRegistry topics) {
             KafkaCall<DescribeShareGroupOffsetsResponse> call,
             BrokerException failure) {
         DescribeShareGroupOffsetsResponse answer = new DescribeShareGroupOffsetsResponse();
-        answer.groups = request.groups.stream()
-                .map(group -> failed(group.groupId, call.code(failure.code()), failure.getMessage()))
-                .toList();
+        answer.groups = each(request.groups, DescribeShareGroupOffsetsResponseGroup::new, (asked, group) -> {
+            group.groupId = asked.groupId;
+            call.setError(group, failure);
+        });
         return answer;
     }
 
@@ -163,8 +150,7 @@ record ShareOffsetsApi(TopicRegistry topics) {
             for (AlterOffsets.Moved moved : result.partitions) {
                 var partition = new AlterShareGroupOffsetsResponsePartition();
                 partition.partitionIndex = moved.partition.partition();
-                partition.errorCode = call.code(moved.error);
-                partition.errorMessage = message(moved.error);
+                call.setError(partition, moved.error);
                 byName.computeIfAbsent(moved.partition.topic(), name -> altered(name, call))
                         .partitions
                         .add(partition);
@@ -202,9 +188,7 @@ record ShareOffsetsApi(TopicRegistry topics) {
         var topic = new DeleteShareGroupOffsetsResponseTopic();
         topic.topicName = outcome.name;
         topic.topicId = idOf(outcome.name, call);
-        topic.errorCode = call.code(outcome.error);
-        topic.errorMessage = message(outcome.error);
-        return topic;
+        return call.setError(topic, outcome.error);
     }
 
     /** The id would tell that the topic exists, so only a client that may see the topic gets it. */
@@ -212,9 +196,5 @@ record ShareOffsetsApi(TopicRegistry topics) {
         return topics.topicUuid(topic)
                 .filter(id -> call.client().access().allows(AclOperation.DESCRIBE, ResourceType.TOPIC, topic))
                 .orElse(WireReader.ZERO_UUID);
-    }
-
-    private static String message(Optional<RpcError> error) {
-        return error.map(failure -> failure.message).orElse(null);
     }
 }

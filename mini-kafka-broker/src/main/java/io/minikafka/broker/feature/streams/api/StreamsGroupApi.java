@@ -1,6 +1,6 @@
 package io.minikafka.broker.feature.streams.api;
 
-import static io.minikafka.broker.kafka.Messages.withMessage;
+import static io.minikafka.broker.kafka.Messages.onlyError;
 
 import io.minikafka.broker.feature.FeatureContext;
 import io.minikafka.broker.feature.streams.StreamsGroups;
@@ -41,10 +41,7 @@ public final class StreamsGroupApi {
                         KafkaApi.STREAMS_GROUP_HEARTBEAT,
                         StreamsGroupHeartbeatRequest::new,
                         api::heartbeat,
-                        withMessage(StreamsGroupHeartbeatResponse::new, (code, message, answer) -> {
-                            answer.errorCode = code;
-                            answer.errorMessage = message;
-                        }),
+                        onlyError(StreamsGroupHeartbeatResponse::new),
                         StreamsGroupHeartbeatResponse::write)
                 .with(
                         KafkaApi.STREAMS_GROUP_DESCRIBE,
@@ -107,8 +104,7 @@ public final class StreamsGroupApi {
                     .map(DescribeResponses::of)
                     .orElseGet(StreamsGroupDescribeResponse.DescribedGroup::new);
             group.groupId = described.groupId();
-            group.errorCode = call.code(described.error());
-            group.errorMessage = described.error().map(error -> error.message).orElse(null);
+            call.setError(group, described.error());
             if (request.includeAuthorizedOperations && described.error().isEmpty()) {
                 group.authorizedOperations =
                         AuthorizedOperations.ofGroup(call.client().access(), group.groupId);
