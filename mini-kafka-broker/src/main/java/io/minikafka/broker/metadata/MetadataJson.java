@@ -190,9 +190,7 @@ public final class MetadataJson {
             Json.writeObjects(out, "deletedTopics", deleted, TopicJson::writeFields);
         }
         if (!image.security().isEmpty()) {
-            out.writeObjectFieldStart("security");
-            SecurityJson.writeFields(out, image.security());
-            out.writeEndObject();
+            Json.writeObject(out, "security", image.security(), SecurityJson::writeFields);
         }
         out.writeEndObject();
     }

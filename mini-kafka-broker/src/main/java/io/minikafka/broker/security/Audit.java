@@ -151,9 +151,7 @@ public final class Audit {
             out.writeStringField("operation", operation.name());
             out.writeStringField("type", type.name());
             out.writeStringField("name", name);
-            if (group.isPresent()) {
-                out.writeStringField("group", group.get());
-            }
+            Json.writeIfPresent(out, "group", group);
         };
     }
 

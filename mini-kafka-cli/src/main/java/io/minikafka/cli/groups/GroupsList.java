@@ -10,6 +10,7 @@ import io.minikafka.common.CopyGroup;
 import io.minikafka.common.api.DescribeGroups;
 import io.minikafka.common.api.DescribeQueues;
 import io.minikafka.common.api.PartitionLag;
+import io.minikafka.common.rpc.Json;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -119,18 +120,8 @@ public final class GroupsList extends SessionCommand {
             out.writeStringField("state", group.state);
             out.writeStringField("type", group.type);
             out.writeNumberField("members", group.members.size());
-            OptionalLong lag = lag(group);
-            if (lag.isPresent()) {
-                out.writeNumberField("lag", lag.getAsLong());
-            } else {
-                out.writeNullField("lag");
-            }
-            OptionalLong lagMs = lagMs(group);
-            if (lagMs.isPresent()) {
-                out.writeNumberField("lagMs", lagMs.getAsLong());
-            } else {
-                out.writeNullField("lagMs");
-            }
+            Json.writeOrNull(out, "lag", lag(group));
+            Json.writeOrNull(out, "lagMs", lagMs(group));
             if (isLagUnknown(group)) {
                 out.writeBooleanField("lagUnknown", true);
             }
@@ -141,9 +132,7 @@ public final class GroupsList extends SessionCommand {
                 }
                 out.writeEndArray();
             }
-            if (group.verdict.isPresent()) {
-                out.writeStringField("verdict", group.verdict.get().code);
-            }
+            Json.writeIfPresent(out, "verdict", group.verdict.map(verdict -> verdict.code));
         });
     }
 }

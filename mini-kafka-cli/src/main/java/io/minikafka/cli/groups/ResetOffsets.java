@@ -21,6 +21,7 @@ import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.AlterOffsets;
 import io.minikafka.common.api.DescribeQueues;
 import io.minikafka.common.api.OffsetTarget;
+import io.minikafka.common.rpc.Json;
 import java.time.InstantSource;
 import java.time.ZoneId;
 import java.util.LinkedHashMap;
@@ -248,11 +249,7 @@ final class ResetOffsets {
             out.writeStringField("groupId", groupId);
             out.writeStringField("topic", partition.topic());
             out.writeNumberField("partition", partition.partition());
-            if (reset.oldOffset().isPresent()) {
-                out.writeNumberField("oldOffset", reset.oldOffset().getAsLong());
-            } else {
-                out.writeNullField("oldOffset");
-            }
+            Json.writeOrNull(out, "oldOffset", reset.oldOffset());
             out.writeNumberField("offset", reset.newOffset());
             out.writeBooleanField("dryRun", consent.isDryRun());
         });

@@ -7,6 +7,7 @@ import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.TextTable;
 import io.minikafka.common.QueueCount;
 import io.minikafka.common.api.DescribeQueues;
+import io.minikafka.common.api.Lists;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -57,11 +58,7 @@ public final class QueuesList extends SessionCommand {
     private void printJson(DescribeQueues.Group group) {
         streams.out().jsonObject(out -> {
             out.writeStringField("groupId", group.groupId);
-            out.writeArrayFieldStart("topics");
-            for (String topic : QueueQuery.topics(group)) {
-                out.writeString(topic);
-            }
-            out.writeEndArray();
+            Lists.writeStrings(out, "topics", QueueQuery.topics(group));
             out.writeNumberField("members", group.members.size());
             for (QueueCount count : QueueCount.values()) {
                 out.writeNumberField(count.wireName(), QueueQuery.count(group, count));

@@ -17,6 +17,7 @@ import io.minikafka.common.api.Metadata;
 import io.minikafka.common.api.NamedOutcome;
 import io.minikafka.common.api.Settlement;
 import io.minikafka.common.api.TopicOutcomes;
+import io.minikafka.common.rpc.Json;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -147,9 +148,7 @@ public final class TopicsDelete extends ClientCommand {
                 if (bucketBytes.isPresent()) {
                     out.writeNumberField("bucketBytes", bucketBytes.get());
                 }
-                if (restore.isPresent()) {
-                    out.writeStringField("restoreCommand", restore.get());
-                }
+                Json.writeIfPresent(out, "restoreCommand", restore);
                 out.writeBooleanField("deleted", !consent.isDryRun());
                 out.writeBooleanField("dryRun", consent.isDryRun());
             });

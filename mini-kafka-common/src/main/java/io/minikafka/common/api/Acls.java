@@ -8,6 +8,7 @@ import io.minikafka.common.acl.AclPermission;
 import io.minikafka.common.acl.PatternMatch;
 import io.minikafka.common.acl.PatternType;
 import io.minikafka.common.acl.ResourceType;
+import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
 import java.io.IOException;
 import java.util.Collection;
@@ -60,29 +61,17 @@ public final class Acls {
     }
 
     static void writeFilters(JsonGenerator out, String field, Collection<AclFilter> filters) throws IOException {
-        out.writeArrayFieldStart(field);
-        for (AclFilter filter : filters) {
-            out.writeStartObject();
-            writeFields(out, filter);
-            out.writeEndObject();
-        }
-        out.writeEndArray();
+        Json.writeObjects(out, field, filters, Acls::writeFields);
     }
 
     static void writeFields(JsonGenerator out, AclFilter filter) throws IOException {
-        write(out, "type", filter.type.map(Enum::name));
+        Json.writeIfPresent(out, "type", filter.type.map(Enum::name));
         out.writeStringField("pattern", filter.pattern.name());
-        write(out, "name", filter.name);
-        write(out, "principal", filter.principal);
-        write(out, "host", filter.host);
-        write(out, "operation", filter.operation.map(Enum::name));
-        write(out, "permission", filter.permission.map(Enum::name));
-    }
-
-    private static void write(JsonGenerator out, String field, Optional<String> value) throws IOException {
-        if (value.isPresent()) {
-            out.writeStringField(field, value.get());
-        }
+        Json.writeIfPresent(out, "name", filter.name);
+        Json.writeIfPresent(out, "principal", filter.principal);
+        Json.writeIfPresent(out, "host", filter.host);
+        Json.writeIfPresent(out, "operation", filter.operation.map(Enum::name));
+        Json.writeIfPresent(out, "permission", filter.permission.map(Enum::name));
     }
 
     private static Optional<String> optional(JsonObject in, String field) {

@@ -1,6 +1,7 @@
 package io.minikafka.common.api;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
 import java.io.IOException;
 import java.util.List;
@@ -32,18 +33,13 @@ public final class Endpoint {
 
     /** Writes that field, unless there are none. */
     public static void writeAll(JsonGenerator out, List<Endpoint> endpoints) throws IOException {
-        if (endpoints.isEmpty()) {
-            return;
+        if (!endpoints.isEmpty()) {
+            Json.writeObjects(out, LIST, endpoints, (fields, endpoint) -> {
+                fields.writeStringField("listener", endpoint.listener);
+                fields.writeStringField("host", endpoint.host);
+                fields.writeNumberField("port", endpoint.port);
+            });
         }
-        out.writeArrayFieldStart(LIST);
-        for (Endpoint endpoint : endpoints) {
-            out.writeStartObject();
-            out.writeStringField("listener", endpoint.listener);
-            out.writeStringField("host", endpoint.host);
-            out.writeNumberField("port", endpoint.port);
-            out.writeEndObject();
-        }
-        out.writeEndArray();
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.filter.Search;
 import io.minikafka.common.record.AbortedTransaction;
+import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.rpc.RpcError;
 import java.io.IOException;
@@ -281,9 +282,7 @@ public final class Fetch {
             if (replica.isPresent()) {
                 replica.get().writeInto(out);
             }
-            if (rack.isPresent()) {
-                out.writeStringField("rack", rack.get());
-            }
+            Json.writeIfPresent(out, "rack", rack);
             if (search.isPresent()) {
                 search.get().writeFields(out);
             }

@@ -6,6 +6,7 @@ import io.minikafka.common.api.Fetch.Offsets;
 import io.minikafka.common.api.Fetch.Records;
 import io.minikafka.common.filter.Search;
 import io.minikafka.common.record.AbortedTransaction;
+import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.rpc.RpcError;
 import java.io.IOException;
@@ -63,13 +64,9 @@ final class FetchRecordsJson {
     }
 
     private static void writeAborted(JsonGenerator out, Records element) throws IOException {
-        out.writeArrayFieldStart("abortedTransactions");
-        for (AbortedTransaction aborted : element.abortedTransactions) {
-            out.writeStartObject();
-            out.writeNumberField("producerId", aborted.producerId);
-            out.writeNumberField("firstOffset", aborted.firstOffset);
-            out.writeEndObject();
-        }
-        out.writeEndArray();
+        Json.writeObjects(out, "abortedTransactions", element.abortedTransactions, (fields, aborted) -> {
+            fields.writeNumberField("producerId", aborted.producerId);
+            fields.writeNumberField("firstOffset", aborted.firstOffset);
+        });
     }
 }

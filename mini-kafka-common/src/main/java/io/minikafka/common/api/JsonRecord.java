@@ -80,8 +80,6 @@ public final class JsonRecord implements ApiMessage {
             out.writeEndObject();
         }
         out.writeEndArray();
-        if (transaction.isPresent()) {
-            out.writeStringField("transaction", transaction.get());
-        }
+        Json.writeIfPresent(out, "transaction", transaction);
     }
 }

@@ -131,13 +131,7 @@ public final class Lists {
     }
 
     static void writePartitions(JsonGenerator out, String name, List<TopicPartition> partitions) throws IOException {
-        out.writeArrayFieldStart(name);
-        for (TopicPartition partition : partitions) {
-            out.writeStartObject();
-            writePartition(out, partition);
-            out.writeEndObject();
-        }
-        out.writeEndArray();
+        Json.writeObjects(out, name, partitions, Lists::writePartition);
     }
 
     static void writePartition(JsonGenerator out, TopicPartition partition) throws IOException {

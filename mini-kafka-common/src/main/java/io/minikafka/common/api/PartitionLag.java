@@ -2,6 +2,7 @@ package io.minikafka.common.api;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
 import java.io.IOException;
 import java.util.Optional;
@@ -122,14 +123,10 @@ public final class PartitionLag implements ApiMessage {
             out.writeNullField("lagMs");
         }
         if (unread.isPresent()) {
-            out.writeObjectFieldStart("unread");
-            unread.get().writeFields(out);
-            out.writeEndObject();
+            Json.writeObject(out, "unread", unread.get(), (fields, value) -> value.writeFields(fields));
         }
         if (numbers.isPresent()) {
-            out.writeObjectFieldStart("numbers");
-            numbers.get().writeFields(out);
-            out.writeEndObject();
+            Json.writeObject(out, "numbers", numbers.get(), (fields, value) -> value.writeFields(fields));
         }
         if (isLagUnknown()) {
             out.writeBooleanField("lagUnknown", true);

@@ -1,6 +1,7 @@
 package io.minikafka.common.api;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
 import java.io.IOException;
 import java.util.List;
@@ -17,13 +18,7 @@ public final class ReplicaAssignment {
 
     public static void write(JsonGenerator out, List<List<Integer>> replicas) throws IOException {
         if (!replicas.isEmpty()) {
-            out.writeArrayFieldStart(NAME);
-            for (List<Integer> brokers : replicas) {
-                out.writeStartObject();
-                Lists.writeInts(out, "brokers", brokers);
-                out.writeEndObject();
-            }
-            out.writeEndArray();
+            Json.writeObjects(out, NAME, replicas, (fields, brokers) -> Lists.writeInts(fields, "brokers", brokers));
         }
     }
 }

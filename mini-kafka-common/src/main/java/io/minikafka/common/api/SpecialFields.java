@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.minikafka.common.QueueLimit;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.schema.SubjectSettings;
 import java.io.IOException;
@@ -82,14 +83,10 @@ final class SpecialFields {
     }
 
     static void writeLags(JsonGenerator out, Map<String, Long> lags) throws IOException {
-        out.writeArrayFieldStart("groups");
-        for (Map.Entry<String, Long> group : lags.entrySet()) {
-            out.writeStartObject();
-            out.writeStringField("groupId", group.getKey());
-            out.writeNumberField("lag", group.getValue());
-            out.writeEndObject();
-        }
-        out.writeEndArray();
+        Json.writeObjects(out, "groups", lags.entrySet(), (fields, group) -> {
+            fields.writeStringField("groupId", group.getKey());
+            fields.writeNumberField("lag", group.getValue());
+        });
     }
 
     static List<byte[]> readEncoded(JsonObject in) {
@@ -97,13 +94,7 @@ final class SpecialFields {
     }
 
     static void writeEncoded(JsonGenerator out, List<byte[]> values) throws IOException {
-        out.writeArrayFieldStart("values");
-        for (byte[] value : values) {
-            out.writeStartObject();
-            out.writeBinaryField("base64", value);
-            out.writeEndObject();
-        }
-        out.writeEndArray();
+        Json.writeObjects(out, "values", values, (fields, value) -> fields.writeBinaryField("base64", value));
     }
 
     static Optional<AbortTransaction.Hanging> readHanging(JsonObject in) {
@@ -174,14 +165,10 @@ final class SpecialFields {
     }
 
     static void writeSubjects(JsonGenerator out, Map<String, SubjectSettings> subjects) throws IOException {
-        out.writeArrayFieldStart("subjects");
-        for (Map.Entry<String, SubjectSettings> subject : subjects.entrySet()) {
-            out.writeStartObject();
-            out.writeStringField("subject", subject.getKey());
-            subject.getValue().writeFields(out);
-            out.writeEndObject();
-        }
-        out.writeEndArray();
+        Json.writeObjects(out, "subjects", subjects.entrySet(), (fields, subject) -> {
+            fields.writeStringField("subject", subject.getKey());
+            subject.getValue().writeFields(fields);
+        });
     }
 
     static Map<String, List<String>> readSubjectTopics(JsonObject in) {
@@ -210,17 +197,9 @@ final class SpecialFields {
     }
 
     static void writeLimits(JsonGenerator out, List<QueueLimit> limits) throws IOException {
-        out.writeArrayFieldStart("limits");
-        for (QueueLimit limit : limits) {
-            out.writeStartObject();
-            out.writeStringField("setting", limit.setting());
-            if (limit.offset().isPresent()) {
-                out.writeNumberField("offset", limit.offset().getAsLong());
-            } else {
-                out.writeNullField("offset");
-            }
-            out.writeEndObject();
-        }
-        out.writeEndArray();
+        Json.writeObjects(out, "limits", limits, (fields, limit) -> {
+            fields.writeStringField("setting", limit.setting());
+            Json.writeOrNull(fields, "offset", limit.offset());
+        });
     }
 }

@@ -26,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * JSON as the protocol and our small files use it, on Jackson's streaming core alone: no reflection, so that a broker
@@ -243,6 +244,22 @@ public final class Json {
             out.writeEndObject();
         }
         out.writeEndArray();
+    }
+
+    /** Writes null if the value is empty. */
+    public static void writeOrNull(JsonGenerator out, String name, OptionalLong value) throws IOException {
+        if (value.isPresent()) {
+            out.writeNumberField(name, value.getAsLong());
+        } else {
+            out.writeNullField(name);
+        }
+    }
+
+    /** Writes no field if the value is empty. */
+    public static void writeIfPresent(JsonGenerator out, String name, Optional<String> value) throws IOException {
+        if (value.isPresent()) {
+            out.writeStringField(name, value.get());
+        }
     }
 
     /** Writes a byte string field: text where the bytes are UTF-8, {@code {"base64":"…"}} where not, else null. */

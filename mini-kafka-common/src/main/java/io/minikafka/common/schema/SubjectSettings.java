@@ -79,18 +79,12 @@ public final class SubjectSettings implements Json.Writer {
 
     /** The same without the braces. */
     public void writeFields(JsonGenerator out) throws IOException {
-        if (compatibility.isPresent()) {
-            out.writeStringField("compatibility", compatibility.get().name());
-        }
-        if (mode.isPresent()) {
-            out.writeStringField("mode", mode.get().name());
-        }
+        Json.writeIfPresent(out, "compatibility", compatibility.map(Enum::name));
+        Json.writeIfPresent(out, "mode", mode.map(Enum::name));
         if (normalize.isPresent()) {
             out.writeBooleanField("normalize", normalize.get());
         }
-        if (policy.isPresent()) {
-            out.writeStringField("compatibilityPolicy", policy.get().name());
-        }
+        Json.writeIfPresent(out, "compatibilityPolicy", policy.map(Enum::name));
     }
 
     @Override

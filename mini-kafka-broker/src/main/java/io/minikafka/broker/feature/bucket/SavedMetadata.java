@@ -5,6 +5,7 @@ import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MetadataJson;
 import io.minikafka.broker.metadata.StandaloneImage;
 import io.minikafka.broker.storage.FolderFeature;
+import io.minikafka.common.api.Lists;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
@@ -21,11 +22,7 @@ public final class SavedMetadata {
         return Json.text(out -> {
             out.writeStartObject();
             out.writeNumberField("dataFormat", dataFormat);
-            out.writeObjectFieldStart("settings");
-            for (Map.Entry<String, String> setting : settings.entrySet()) {
-                out.writeStringField(setting.getKey(), setting.getValue());
-            }
-            out.writeEndObject();
+            Lists.writeTexts(out, "settings", settings);
             out.writeFieldName("image");
             MetadataJson.write(out, StandaloneImage.toSave(image));
             out.writeEndObject();

@@ -113,9 +113,7 @@ public final class GroupRecords {
             if (metadata.emptySinceMs() != GroupMetadata.NOT_EMPTY) {
                 out.writeNumberField("emptySinceMs", metadata.emptySinceMs());
             }
-            if (metadata.classicType().isPresent()) {
-                out.writeStringField("classicType", metadata.classicType().get());
-            }
+            Json.writeIfPresent(out, "classicType", metadata.classicType());
             out.writeEndObject();
         })));
     }
@@ -136,11 +134,7 @@ public final class GroupRecords {
             if (!generation.epochs().isEmpty()) {
                 writeEpochs(out, generation.epochs());
             }
-            out.writeArrayFieldStart("members");
-            for (ClassicMember member : members.members().values()) {
-                writeClassicMember(out, member);
-            }
-            out.writeEndArray();
+            Json.writeObjects(out, "members", members.members().values(), GroupRecords::writeClassicMember);
             out.writeEndObject();
         })));
     }
@@ -153,14 +147,12 @@ public final class GroupRecords {
     }
 
     private static void writeClassicMember(JsonGenerator out, ClassicMember member) throws IOException {
-        out.writeStartObject();
         out.writeStringField("memberId", member.id());
         writeIdentity(out, member.identity());
         out.writeNumberField("sessionTimeoutMs", member.sessionTimeoutMs());
         out.writeNumberField("rebalanceTimeoutMs", member.rebalanceTimeoutMs());
         writeProtocols(out, member.protocols());
         Json.writeBytes(out, "assignment", member.assignment().array());
-        out.writeEndObject();
     }
 
     private static void writeProtocols(JsonGenerator out, List<Protocol> protocols) throws IOException {

@@ -99,9 +99,7 @@ public final class QueueJson {
             writePages(out, one.write().pages());
         }
         if (one.report().isPresent()) {
-            out.writeObjectFieldStart("report");
-            writeReport(out, one.report().get());
-            out.writeEndObject();
+            Json.writeObject(out, "report", one.report().get(), QueueJson::writeReport);
         }
     }
 
