@@ -71,9 +71,7 @@ final class Rehearsal {
         if (DONE.compareAndSet(false, true)) {
             QuorumLog.Place stage = new QuorumLog.Place(
                     log.folder().resolveSibling("rehearsal"), "rehearsal", log.brokerId(), log.key());
-            Thread thread = new Thread(() -> run(stage), "mini-kafka-rehearsal");
-            thread.setDaemon(true);
-            thread.start();
+            Thread.ofPlatform().name("mini-kafka-rehearsal").daemon().start(() -> run(stage));
         }
     }
 

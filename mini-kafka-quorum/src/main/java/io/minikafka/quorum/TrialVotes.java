@@ -35,12 +35,9 @@ final class TrialVotes {
 
     private static final int MAX_ATTEMPTS = 10;
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
-    private static final AtomicInteger THREAD_COUNT = new AtomicInteger();
-    private static final Executor THREADS = Executors.newCachedThreadPool(request -> {
-        Thread thread = new Thread(request, "mini-kafka-trial-vote-" + THREAD_COUNT.incrementAndGet());
-        thread.setDaemon(true);
-        return thread;
-    });
+
+    private static final Executor THREADS = Executors.newCachedThreadPool(
+            Thread.ofPlatform().name("mini-kafka-trial-vote-", 1).daemon().factory());
 
     private TrialVotes() {}
 

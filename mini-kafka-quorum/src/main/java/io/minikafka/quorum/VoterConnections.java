@@ -49,11 +49,8 @@ final class VoterConnections implements AutoCloseable {
     private final Runnable onRemoved;
     private final Map<RaftPeerId, Connection> connections = new HashMap<>();
     private final Map<Integer, String> missingVotes = new ConcurrentSkipListMap<>(); // written by the thread
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread created = new Thread(task, "mini-kafka-voter-addresses");
-        created.setDaemon(true);
-        return created;
-    });
+    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().name("mini-kafka-voter-addresses").daemon().factory());
 
     private static final class Connection {
         long answeredNanos = System.nanoTime();

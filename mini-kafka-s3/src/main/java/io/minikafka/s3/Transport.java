@@ -24,11 +24,8 @@ final class Transport implements SdkHttpClient {
     private final HttpsProxy proxy;
     private final SSLSocketFactory tlsSockets = new AbortableTlsSockets(); // one, or Java would not reuse connections
     private final SdkHttpClient http = UrlConnectionHttpClient.create(this::connection);
-    private final ScheduledThreadPoolExecutor watchdog = new ScheduledThreadPoolExecutor(1, task -> {
-        Thread thread = new Thread(task, "mini-kafka-s3-watchdog");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledThreadPoolExecutor watchdog = new ScheduledThreadPoolExecutor(
+            1, Thread.ofPlatform().name("mini-kafka-s3-watchdog").daemon().factory());
 
     Transport(Duration patience, HttpsProxy proxy) {
         this.proxy = proxy;

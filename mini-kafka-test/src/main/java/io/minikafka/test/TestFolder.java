@@ -77,9 +77,7 @@ final class TestFolder implements AutoCloseable {
     /** Deletes, in the background, what ended processes have left. The first broker need not wait for that to start. */
     void cleanUp() {
         if (!keep && !CLEANED.getAndSet(true)) {
-            Thread cleaning = new Thread(() -> deleteAbandoned(path.getParent()), "mini-kafka-test-cleanup");
-            cleaning.setDaemon(true);
-            cleaning.start();
+            Thread.ofPlatform().name("mini-kafka-test-cleanup").daemon().start(() -> deleteAbandoned(path.getParent()));
         }
     }
 
@@ -127,20 +125,16 @@ final class TestFolder implements AutoCloseable {
         /** Other hooks may make a broker create further files, so a daemon looks for those until Java begins to delete. */
         private static void run() {
             register();
-            Thread later = new Thread(
-                    () -> {
-                        try {
-                            while (!OPEN.isEmpty()) {
-                                Await.pause();
-                                register();
-                            }
-                        } catch (IllegalStateException e) {
-                            // Java has begun to delete.
-                        }
-                    },
-                    "mini-kafka-test-exit");
-            later.setDaemon(true);
-            later.start();
+            Thread.ofPlatform().name("mini-kafka-test-exit").daemon().start(() -> {
+                try {
+                    while (!OPEN.isEmpty()) {
+                        Await.pause();
+                        register();
+                    }
+                } catch (IllegalStateException e) {
+                    // Java has begun to delete.
+                }
+            });
         }
 
         private static void register() {

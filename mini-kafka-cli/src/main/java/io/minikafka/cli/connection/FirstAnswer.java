@@ -127,8 +127,6 @@ record FirstAnswer(int timeoutMs, boolean asksAlways) {
     }
 
     private static void start(Runnable attempt) {
-        Thread thread = new Thread(attempt, "mini-kafka-connect");
-        thread.setDaemon(true);
-        thread.start();
+        Thread.ofPlatform().name("mini-kafka-connect").daemon().start(attempt);
     }
 }

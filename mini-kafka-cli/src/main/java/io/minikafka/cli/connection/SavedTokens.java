@@ -130,9 +130,7 @@ public final class SavedTokens {
             throw new CliException(ExitCode.FAILED, problem.get(), "");
         }
         problem.ifPresent(warn);
-        Thread thread = new Thread(() -> renewForEver(problem, warn), "mini-kafka-token-renewal");
-        thread.setDaemon(true);
-        thread.start();
+        Thread.ofPlatform().name("mini-kafka-token-renewal").daemon().start(() -> renewForEver(problem, warn));
         Runtime.getRuntime().addShutdownHook(new Thread(SavedTokens::endRenewals));
     }
 

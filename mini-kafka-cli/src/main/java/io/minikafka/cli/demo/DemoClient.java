@@ -112,15 +112,12 @@ public final class DemoClient implements Callable<Integer> {
     }
 
     private static void atEndOfInput(Runnable action) {
-        new Thread(
-                        new FutureTask<>(System.in::readAllBytes) {
-                            @Override
-                            protected void done() {
-                                action.run();
-                            }
-                        },
-                        "demo-input")
-                .start();
+        Thread.ofPlatform().name("demo-input").start(new FutureTask<>(System.in::readAllBytes) {
+            @Override
+            protected void done() {
+                action.run();
+            }
+        });
     }
 
     /** Writes with one call, so that lines of two processes do not mix. A killed process may have left an incomplete line. */

@@ -190,17 +190,12 @@ final class JobProcess implements AutoCloseable {
     }
 
     private static Thread inBackground(String name, Copy copy) {
-        Thread thread = new Thread(
-                () -> {
-                    try {
-                        copy.run();
-                    } catch (IOException e) {
-                        // the program has closed the pipe; its exit code says what it has done
-                    }
-                },
-                name);
-        thread.setDaemon(true);
-        thread.start();
-        return thread;
+        return Thread.ofPlatform().name(name).daemon().start(() -> {
+            try {
+                copy.run();
+            } catch (IOException e) {
+                // the program has closed the pipe; its exit code says what it has done
+            }
+        });
     }
 }

@@ -85,9 +85,7 @@ record JobRunner(
             Thread.sleep(delay.toMillis());
             return decoder.orElseThrow().requireValue(job.record());
         });
-        Thread thread = new Thread(decoding, "job-decoder");
-        thread.setDaemon(true);
-        thread.start();
+        Thread.ofPlatform().name("job-decoder").daemon().start(decoding);
         return decoding;
     }
 
