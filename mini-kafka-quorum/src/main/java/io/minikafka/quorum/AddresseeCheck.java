@@ -40,17 +40,12 @@ record AddresseeCheck(RaftPeerId self) implements ServerInterceptor {
     }
 
     private static Optional<RaftRpcRequestProto> envelope(Object request) {
-        if (request instanceof AppendEntriesRequestProto append) {
-            return Optional.of(append.getServerRequest());
-        }
-        if (request instanceof RequestVoteRequestProto vote) {
-            return Optional.of(vote.getServerRequest());
-        }
-        if (request instanceof InstallSnapshotRequestProto snapshot) {
-            return Optional.of(snapshot.getServerRequest());
-        }
-        return request instanceof StartLeaderElectionRequestProto election
-                ? Optional.of(election.getServerRequest())
-                : Optional.empty();
+        return switch (request) {
+            case AppendEntriesRequestProto append -> Optional.of(append.getServerRequest());
+            case RequestVoteRequestProto vote -> Optional.of(vote.getServerRequest());
+            case InstallSnapshotRequestProto snapshot -> Optional.of(snapshot.getServerRequest());
+            case StartLeaderElectionRequestProto election -> Optional.of(election.getServerRequest());
+            default -> Optional.empty();
+        };
     }
 }

@@ -63,21 +63,18 @@ public final class Failures {
                 && failure.getCause() != null) {
             failure = failure.getCause();
         }
-        if (failure instanceof CliException) {
-            return (CliException) failure;
-        }
-        if (failure instanceof BrokerException) {
-            return ofBroker(reason((BrokerException) failure), (BrokerException) failure, purpose);
-        }
-        if (failure instanceof TextException) {
-            return new CliException(ExitCode.USAGE, line(failure), "", failure);
-        }
-        if (failure instanceof ConfigException wrong) {
-            return new CliException(ExitCode.USAGE, line(failure), aboutSettings(wrong.setting()), failure);
-        }
-        Throwable cause = failure instanceof UncheckedIOException ? failure.getCause() : failure;
-        String message = cause instanceof FileSystemException file ? withReason(file) : line(failure);
-        return new CliException(ExitCode.FAILED, message, "--verbose prints the stack trace", failure);
+        return switch (failure) {
+            case CliException own -> own;
+            case BrokerException refused -> ofBroker(reason(refused), refused, purpose);
+            case TextException text -> new CliException(ExitCode.USAGE, line(text), "", text);
+            case ConfigException wrong ->
+                new CliException(ExitCode.USAGE, line(wrong), aboutSettings(wrong.setting()), wrong);
+            default -> {
+                Throwable cause = failure instanceof UncheckedIOException ? failure.getCause() : failure;
+                String message = cause instanceof FileSystemException file ? withReason(file) : line(failure);
+                yield new CliException(ExitCode.FAILED, message, "--verbose prints the stack trace", failure);
+            }
+        };
     }
 
     /** Java gives the most common reasons only by the exception's class. */
