@@ -7,7 +7,6 @@ import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.broker.topic.config.GroupConfigKeys;
 import io.minikafka.broker.topic.config.TopicConfig;
 import io.minikafka.common.client.ClientConfig;
-import io.minikafka.common.config.ConfigTable;
 import io.minikafka.common.config.Key;
 import io.minikafka.common.serialization.SchemaSettings;
 import io.minikafka.consumer.ConsumerConfig;

@@ -102,10 +102,6 @@ public final class Cluster {
             return maxBatchBytes;
         }
 
-        public boolean isInternal() {
-            return internal;
-        }
-
         public int partitionCount() {
             return leaders.length;
         }

@@ -31,11 +31,4 @@ final class SettingsTest {
                 .hasMessageContaining("go.fast is \"yes\"; allowed: true or false")
                 .hasMessageContaining("name is missing");
     }
-
-    @Test
-    void theTableShowsEachKey() {
-        assertThat(ConfigTable.markdown(KEYS))
-                .contains("| `port` | `9092` | 0 to 65535 | TCP port |")
-                .contains("| `name` | required |");
-    }
 }

@@ -1,16 +1,18 @@
-package io.minikafka.common.config;
+package io.minikafka.docs;
 
+import io.minikafka.common.config.Key;
+import io.minikafka.common.config.SettingText;
 import java.util.List;
 import java.util.Set;
 
 /** Prints keys as a Markdown table for {@code docs/reference/settings.md}. */
-public final class ConfigTable {
+final class ConfigTable {
     private static final Set<String> LARGEST = Set.of(
             Integer.toString(Integer.MAX_VALUE), Long.toString(Long.MAX_VALUE), Double.toString(Double.MAX_VALUE));
 
     private ConfigTable() {}
 
-    public static String markdown(List<Key<?>> keys) {
+    static String markdown(List<Key<?>> keys) {
         StringBuilder table = new StringBuilder("| key | default | allowed | meaning |\n|---|---|---|---|\n");
         for (Key<?> key : keys) {
             table.append("| `" + key.name() + "` | " + defaultOf(key) + " | " + allowed(key) + " | " + meaning(key)
