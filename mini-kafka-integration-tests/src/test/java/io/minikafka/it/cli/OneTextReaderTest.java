@@ -1,12 +1,19 @@
 package io.minikafka.it.cli;
 
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static org.assertj.core.api.Assertions.assertThat;
 
-import com.tngtech.archunit.base.DescribedPredicate;
-import com.tngtech.archunit.core.domain.JavaAccess;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
+import java.io.IOException;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.constantpool.MemberRefEntry;
+import java.lang.classfile.constantpool.PoolEntry;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Only {@code io.minikafka.common.text} reads the text of users, so that each input takes the same forms. */
@@ -34,27 +41,36 @@ final class OneTextReaderTest {
             "Workspace");
 
     @Test
-    void noOtherClassTurnsAFileOrAStreamIntoText() {
-        noClasses()
-                .that()
-                .resideOutsideOfPackage("..common.text..")
-                .should()
-                .accessTargetWhere(DescribedPredicate.describe("text is read", OneTextReaderTest::readsUsersText))
-                .check(new ClassFileImporter()
-                        .withImportOption(place -> !place.contains("/test-classes/") && !place.contains("-tests.jar"))
-                        .importPackages(
-                                "io.minikafka.admin",
-                                "io.minikafka.broker",
-                                "io.minikafka.cli",
-                                "io.minikafka.common",
-                                "io.minikafka.consumer",
-                                "io.minikafka.producer"));
+    void noOtherClassTurnsAFileOrAStreamIntoText() throws IOException {
+        Set<String> readers = new TreeSet<>();
+        for (String module : List.of("admin", "broker", "cli", "common", "consumer", "producer")) {
+            try (Stream<Path> files = Files.walk(Path.of("../mini-kafka-" + module, "target/classes/io/minikafka"))) {
+                for (Path file :
+                        files.filter(it -> it.toString().endsWith(".class")).toList()) {
+                    ClassModel type = ClassFile.of().parse(file);
+                    if (readsText(type)) {
+                        readers.add(type.thisClass().asInternalName());
+                    }
+                }
+            }
+        }
+
+        assertThat(readers)
+                .isNotEmpty()
+                .filteredOn(name -> !name.contains("/common/text/"))
+                .allMatch(name -> READ_NO_USERS_TEXT.contains(name.replaceAll(".*[/$]", "")));
     }
 
-    private static boolean readsUsersText(JavaAccess<?> call) {
-        return READS_TEXT
-                        .matcher(call.getTargetOwner().getName() + "." + call.getName())
-                        .matches()
-                && !READ_NO_USERS_TEXT.contains(call.getOriginOwner().getSimpleName());
+    private static boolean readsText(ClassModel type) {
+        for (PoolEntry entry : type.constantPool()) {
+            if (entry instanceof MemberRefEntry used
+                    && READS_TEXT
+                            .matcher(used.owner().asInternalName().replace('/', '.') + "."
+                                    + used.name().stringValue())
+                            .matches()) {
+                return true;
+            }
+        }
+        return false;
     }
 }
