@@ -14,7 +14,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** A short run of {@link Copies}; {@code soak.sh --transactions} is a long one. */
 @Timeout(400)
 @Tag("soak")
-@Tag("representative")
 final class TransactionSoakTest {
     private static final int RECORDS = 3000;
     private static final int KILLS = 2;

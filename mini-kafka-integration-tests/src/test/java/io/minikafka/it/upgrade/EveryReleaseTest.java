@@ -56,8 +56,13 @@ final class EveryReleaseTest {
         return RELEASES;
     }
 
-    static List<String> withClusters() {
-        return RELEASES.subList(1, RELEASES.size());
+    /** The first with a cluster, and the last. */
+    static List<String> outerClusters() {
+        return List.of(RELEASES.get(1), RELEASES.getLast());
+    }
+
+    static List<String> innerClusters() {
+        return RELEASES.subList(2, RELEASES.size() - 1);
     }
 
     static List<String> withBuckets() {
@@ -184,9 +189,19 @@ final class EveryReleaseTest {
     }
 
     @ParameterizedTest
-    @MethodSource("withClusters")
-    @Tag("slow")
+    @MethodSource("outerClusters")
     void aClusterIsUpgradedWithAFullStop(String release) throws Exception {
+        assertClusterIsUpgraded(release);
+    }
+
+    @ParameterizedTest
+    @MethodSource("innerClusters")
+    @Tag("long")
+    void soAreTheClustersOfTheReleasesBetween(String release) throws Exception {
+        assertClusterIsUpgraded(release);
+    }
+
+    private void assertClusterIsUpgraded(String release) throws Exception {
         JsonNode expected = unpack(release + "-cluster.zip");
         keepMachineRunning(1, 2, 3);
         eventually().ignoreExceptions().untilAsserted(EveryReleaseTest::requireFreePorts); // of another build
