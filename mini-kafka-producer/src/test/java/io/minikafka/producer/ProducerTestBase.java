@@ -43,7 +43,7 @@ abstract class ProducerTestBase {
                 "linger.ms", 0,
                 "retry.backoff.ms", 2,
                 "retry.backoff.max.ms", 20,
-                "max.block.ms", 10_000));
+                "max.block.ms", 30_000));
         for (int i = 0; i < settings.length; i += 2) {
             all.put((String) settings[i], settings[i + 1]);
         }

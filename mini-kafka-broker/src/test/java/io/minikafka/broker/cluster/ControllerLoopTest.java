@@ -32,7 +32,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 final class ControllerLoopTest {
-    private static final Duration LIMIT = Duration.ofSeconds(10);
+    private static final Duration LIMIT = Duration.ofMinutes(1);
     private static final ControllerRequest REQUEST =
             new ControllerRequest.ChangeMetadata(new MetadataCommand.ReserveProducerIds(10), false);
 

@@ -232,7 +232,7 @@ final class CliProcessTest extends CliTestBase {
     }
 
     private static void signal(Process process, String signal) throws Exception {
-        await().atMost(Duration.ofSeconds(10)).until(process::isAlive);
+        await().until(process::isAlive);
         int status = new ProcessBuilder("kill", signal, Long.toString(process.pid()))
                 .start()
                 .waitFor();

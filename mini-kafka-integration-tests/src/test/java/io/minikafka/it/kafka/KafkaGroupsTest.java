@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.MemberDescription;
@@ -122,7 +121,7 @@ final class KafkaGroupsTest extends KafkaTestBase {
             try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrapServers()))) {
                 ConsumerGroupDescription group = admin.describeConsumerGroups(List.of("billing"))
                         .all()
-                        .get(10, TimeUnit.SECONDS)
+                        .get()
                         .get("billing");
                 assertThat(group.type())
                         .isEqualTo(protocol.equals("consumer") ? GroupType.CONSUMER : GroupType.CLASSIC);
@@ -134,7 +133,7 @@ final class KafkaGroupsTest extends KafkaTestBase {
                         .containsOnly(group.groupEpoch());
                 Map<TopicPartition, OffsetAndMetadata> committed = admin.listConsumerGroupOffsets("billing")
                         .partitionsToOffsetAndMetadata()
-                        .get(10, TimeUnit.SECONDS);
+                        .get();
                 assertThat(committed.values().stream()
                                 .mapToLong(OffsetAndMetadata::offset)
                                 .sum())

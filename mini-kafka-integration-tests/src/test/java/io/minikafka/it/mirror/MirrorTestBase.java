@@ -13,7 +13,6 @@ import io.minikafka.it.QueueCalls;
 import io.minikafka.it.TestBroker;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
@@ -97,7 +96,7 @@ abstract class MirrorTestBase {
     }
 
     void eventually(ThrowingRunnable assertion) {
-        await().atMost(Duration.ofSeconds(40)).pollInSameThread().untilAsserted(assertion);
+        await().pollInSameThread().untilAsserted(assertion);
     }
 
     void awaitMirror(String field, String part) {

@@ -170,9 +170,7 @@ abstract class CopierTestBase {
     }
 
     static void until(BooleanSupplier condition) {
-        await().atMost(Duration.ofSeconds(30))
-                .pollInterval(Duration.ofMillis(5))
-                .until(condition::getAsBoolean);
+        await().pollInterval(Duration.ofMillis(5)).until(condition::getAsBoolean);
     }
 
     static void fail(FakeSource.Fetch fetch) {
