@@ -880,8 +880,9 @@
                     <version>3.7.0</version>
                     <configuration>
                         <!-- Exact and immediate leak detection; it wants one test at a time in a JVM. Most code of tests runs a few
-                             times only: with the second compiler they would take 1.7 times as much of the processor. -->
-                        <argLine>-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED -Dio.netty.customResourceLeakDetector=io.netty.util.LeakPresenceDetector</argLine>
+                             times only: with the second compiler they would take 1.7 times as much of the processor.
+                             Without it, the default cache for compiled code has only 48 MB. -->
+                        <argLine>-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m --enable-native-access=ALL-UNNAMED -Dio.netty.customResourceLeakDetector=io.netty.util.LeakPresenceDetector</argLine>
                         <systemPropertyVariables>
                             <minikafka.test.timeout>60s</minikafka.test.timeout>
                         </systemPropertyVariables>

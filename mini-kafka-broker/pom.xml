@@ -14,7 +14,8 @@
     <description>The server: partition logs, groups, metadata, network. One runnable jar.</description>
 
     <properties>
-        <minikafka.forks>2</minikafka.forks>
+        <minikafka.brokerForks>2</minikafka.brokerForks>
+        <minikafka.forks>${minikafka.brokerForks}</minikafka.forks>
     </properties>
 
     <dependencies>
@@ -147,6 +148,7 @@
                             <classesDirectory>${project.build.testOutputDirectory}</classesDirectory>
                             <includes>
                                 <include>io/minikafka/broker/BrokerInternals.class</include>
+                                <include>io/minikafka/broker/SettledCluster.class</include>
                                 <include>io/minikafka/broker/TestCluster*.class</include>
                                 <include>io/minikafka/broker/clock/**</include>
                                 <include>io/minikafka/broker/cluster/*</include>

@@ -13,6 +13,11 @@
     <name>Mini Kafka: quorum</name>
     <description>The metadata log of a cluster, on Apache Ratis. A broker loads it only in a cluster.</description>
 
+    <properties>
+        <!-- Its tests mostly wait for elections, and the integration tests wait for them. -->
+        <minikafka.forks>2</minikafka.forks>
+    </properties>
+
     <dependencies>
         <!-- The broker loads this module, so the jar contains nothing of what the broker has. -->
         <dependency>

@@ -25,6 +25,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,9 +58,18 @@ final class PowerCutTest {
         }
     }
 
-    @ParameterizedTest(name = "brokers: {0}")
-    @ValueSource(ints = {1, 3})
-    void theFirstReadAfterAPowerCutReturnsAllThatWasAcknowledged(int brokers) throws Exception {
+    @Test
+    @Tag("representative")
+    void theFirstReadAfterAPowerCutReturnsAllThatWasAcknowledged() throws Exception {
+        assertAcknowledgedRecordsSurvive(1);
+    }
+
+    @Test
+    void soItDoesInACluster() throws Exception {
+        assertAcknowledgedRecordsSurvive(3);
+    }
+
+    private void assertAcknowledgedRecordsSurvive(int brokers) throws Exception {
         mountAndStart(brokers);
         AcknowledgedRecords orders = new AcknowledgedRecords(clients.topic("orders", PARTITIONS), PARTITIONS);
 
