@@ -39,7 +39,7 @@ final class BusyControllerTest {
         try (TestCluster cluster = new TestCluster(folder, 3, Map.of("num.network.threads", "1"))) {
             loops.forEach(cluster::withHook);
             cluster.start(1, 2, 3);
-            cluster.awaitEverywhere(() -> cluster.quorum().voters().size() == 3);
+
             OptionalInt controller = cluster.quorum().controller();
             Map<Integer, BrokerImage> active = cluster.quorum().image().brokers();
             Runnable isAsBefore = () -> {

@@ -28,8 +28,6 @@ import java.util.stream.IntStream;
 
 /** Brokers of one cluster in this JVM, with real ports and data folders. Their metadata log is a {@link MemoryQuorum}. */
 public final class TestCluster implements AutoCloseable {
-    private static final Duration LIMIT = Duration.ofSeconds(40);
-
     private final Path folder;
     private final Map<String, String> settings;
     private final List<Integer> ports;
@@ -93,8 +91,16 @@ public final class TestCluster implements AutoCloseable {
         return this;
     }
 
-    /** Starts these brokers at the same time, and returns when all run and each broker knows that. */
+    /** Starts these brokers at the same time. If all brokers run then, it waits until the cluster {@linkplain #awaitSettled has settled}. */
     public void start(int... ids) {
+        startUnsettled(ids);
+        if (SettledCluster.isComplete(running())) {
+            awaitSettled();
+        }
+    }
+
+    /** The same for a test that needs the time before that, or whose cluster cannot settle. Returns when each broker knows that all run. */
+    public void startUnsettled(int... ids) {
         List<CompletableFuture<Broker>> starting =
                 IntStream.of(ids).mapToObj(this::startLater).toList();
         starting.forEach(CompletableFuture::join);
@@ -160,6 +166,12 @@ public final class TestCluster implements AutoCloseable {
         brokers.remove(id).join().close();
     }
 
+    /** See {@link SettledCluster#awaitSettled}. */
+    public void awaitSettled() {
+        awaitMetadata();
+        SettledCluster.awaitSettled(running());
+    }
+
     /** Returns when all running brokers know that the broker is in this state. */
     public void awaitState(int id, BrokerImage.State state) {
         awaitEverywhere(() -> {
@@ -170,7 +182,7 @@ public final class TestCluster implements AutoCloseable {
 
     /** Waits for a condition on the metadata of the quorum or of one broker. Afterwards, a test may ask any broker. */
     public void awaitEverywhere(Callable<Boolean> condition) {
-        await().atMost(LIMIT).until(condition);
+        await().until(condition);
         awaitMetadata();
     }
 
@@ -179,11 +191,7 @@ public final class TestCluster implements AutoCloseable {
      * waits for that too, but nothing does when a broker joins or is fenced, an ISR changes, or a move ends.
      */
     public void awaitMetadata() {
-        brokers.forEach((id, start) -> {
-            if (runs(start)) {
-                awaitMetadata(quorum, id, start.join());
-            }
-        });
+        running().forEach((id, broker) -> awaitMetadata(quorum, id, broker));
     }
 
     /** The same for one broker. Does not wait for a single broker, or for one that the decisions cannot reach. */
@@ -191,10 +199,20 @@ public final class TestCluster implements AutoCloseable {
         if (broker.metadata() instanceof QuorumMetadata metadata) {
             long version = quorum.image().version();
             await("version " + version + " of the metadata at broker " + id)
-                    .atMost(LIMIT)
+                    .pollDelay(Duration.ZERO)
                     .dontCatchUncaughtExceptions() // another thread of the test may be waiting too
                     .until(() -> metadata.applied() >= version || !quorum.reaches(id));
         }
+    }
+
+    private Map<Integer, Broker> running() {
+        Map<Integer, Broker> running = new TreeMap<>();
+        brokers.forEach((id, start) -> {
+            if (runs(start)) {
+                running.put(id, start.join());
+            }
+        });
+        return running;
     }
 
     private static boolean runs(CompletableFuture<Broker> start) {
@@ -205,7 +223,7 @@ public final class TestCluster implements AutoCloseable {
     @Override
     public void close() {
         CompletableFuture.allOf(brokers.values().toArray(new CompletableFuture<?>[0]))
-                .orTimeout(LIMIT.toSeconds(), TimeUnit.SECONDS)
+                .orTimeout(40, TimeUnit.SECONDS)
                 .handle((all, failure) -> null)
                 .join();
         brokers.values().removeIf(start -> !runs(start));

@@ -1,6 +1,7 @@
 package io.minikafka.it;
 
 import io.minikafka.broker.Broker;
+import io.minikafka.broker.SettledCluster;
 import io.minikafka.doubles.RawClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -35,8 +36,16 @@ public final class RatisCluster implements AutoCloseable {
         ownSettings.put(id, List.of(own));
     }
 
-    /** Starts these brokers at the same time, and returns when all run. */
+    /** Starts these brokers at the same time, and returns when they run. If all brokers run then, it waits until the cluster has settled. */
     public void start(int... ids) {
+        startUnsettled(ids);
+        if (SettledCluster.isComplete(running)) {
+            SettledCluster.awaitSettled(running);
+        }
+    }
+
+    /** The same for a test that needs the time before that. */
+    public void startUnsettled(int... ids) {
         CompletableFuture.allOf(IntStream.of(ids)
                         .mapToObj(id -> CompletableFuture.runAsync(
                                 () -> running.put(id, started(id)),

@@ -102,7 +102,6 @@ final class LeaveClusterTest {
             lost.stop(2); // there is another epoch in the log then
             write(lost.broker(1), "second");
             lost.start(2);
-            lost.awaitEverywhere(() -> partition(lost).isr().size() == 3);
             lost.stop(1);
             lastEpoch = partition(lost).leaderEpoch();
 

@@ -222,7 +222,7 @@ final class BucketCommandsTest extends CliTestBase {
 
             cluster.stop(3);
             Files.move(cluster.dataFolder(3).resolve(lost), own.resolve(lost));
-            cluster.start(3);
+            cluster.startUnsettled(3);
 
             await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
                 ask(first, "bucket", "save");

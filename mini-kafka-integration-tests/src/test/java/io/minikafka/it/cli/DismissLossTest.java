@@ -171,7 +171,7 @@ final class DismissLossTest extends CliTestBase {
             assertThat(admin.dismissLosses().join()).containsOnlyKeys(ALONE);
             cluster.stop(3);
             cluster.start(3);
-            cluster.awaitState(3, BrokerImage.State.ACTIVE);
+
             assertThat(metrics(addressOf(cluster.broker(3)))).contains("minikafka_log_partitions_with_loss 0");
         }
     }

@@ -58,10 +58,8 @@ final class CleanStopTest {
             }
 
             assertThat(written).hasSize(PARTITIONS);
-            await().atMost(Duration.ofSeconds(30))
-                    .untilAsserted(() -> assertThat(
-                                    cluster.quorum().image().existing("orders").replicas())
-                            .allSatisfy(partition -> assertThat(partition.isr()).hasSize(3)));
+            assertThat(cluster.quorum().image().existing("orders").replicas())
+                    .allSatisfy(partition -> assertThat(partition.isr()).hasSize(3));
         }
     }
 
@@ -88,10 +86,6 @@ final class CleanStopTest {
                 }
             }
             cluster.start(3);
-            await().atMost(Duration.ofSeconds(30))
-                    .untilAsserted(() -> assertThat(
-                                    cluster.quorum().image().existing("orders").replicas())
-                            .allSatisfy(partition -> assertThat(partition.isr()).hasSize(3)));
             assertThat(log.messages().stream().anyMatch(line -> line.startsWith("Broker 3 stops.")))
                     .isEqualTo(isControlled);
         }

@@ -197,7 +197,6 @@ final class ClusterAdminTest {
         cluster.stop(1);
         cluster.awaitEverywhere(() -> orders().leader() == 2);
         cluster.start(1);
-        cluster.awaitEverywhere(() -> orders().isr().contains(1));
 
         Map<TopicPartition, Optional<Throwable>> elected = admin.electLeaders(ElectionType.PREFERRED, Set.of(ORDERS))
                 .partitions()

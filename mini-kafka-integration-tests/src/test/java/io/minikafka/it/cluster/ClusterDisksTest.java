@@ -101,9 +101,8 @@ final class ClusterDisksTest {
         disk.failForce(false);
         cluster.stop(1);
         cluster.start(1);
-        await().atMost(LIMIT)
-                .untilAsserted(() -> assertThat(partitions())
-                        .allSatisfy(partition -> assertThat(partition.isr()).hasSize(3)));
+        assertThat(partitions())
+                .allSatisfy(partition -> assertThat(partition.isr()).hasSize(3));
     }
 
     @Test
@@ -241,7 +240,7 @@ final class ClusterDisksTest {
         Supplier<List<PartitionImage>> all =
                 () -> cluster.quorum().image().existing("__consumer_offsets").replicas();
         int number = CoordinatorRuntime.partitionOf("billing", all.get().size());
-        cluster.awaitEverywhere(() -> all.get().get(number).isr().size() == 3);
+
         int damaged = all.get().get(number).replicas().get(0);
         Path folderOfLog = cluster.dataFolder(damaged).resolve("__consumer_offsets-" + number);
         cluster.stop(damaged);
@@ -251,7 +250,6 @@ final class ClusterDisksTest {
         bytes[bytes.length - 5] ^= 1;
         Files.write(log, bytes);
         cluster.start(damaged);
-        cluster.awaitEverywhere(() -> all.get().get(number).isr().size() == 3);
 
         admin.electLeaders(ElectionType.PREFERRED, Set.of(new TopicPartition("__consumer_offsets", number)))
                 .partitions()

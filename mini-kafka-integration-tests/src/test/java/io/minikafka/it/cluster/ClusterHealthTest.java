@@ -37,9 +37,7 @@ final class ClusterHealthTest {
 
     @BeforeEach
     void startCluster() {
-        cluster = new TestCluster(folder, 3, Map.of("broker.session.timeout.ms", "1000"));
-        cluster.start(1, 2, 3);
-        await().atMost(LIMIT).until(() -> cluster.quorum().voters().size() == 3);
+        cluster = TestCluster.start(folder, 3);
     }
 
     @AfterEach
@@ -71,10 +69,6 @@ final class ClusterHealthTest {
         for (int id : List.of(1, 2, 3)) {
             await().atMost(LIMIT).until(() -> get(id, "/health/in-sync").statusCode() == 200);
         }
-        // A broker is also in sync before the internal topics of a new cluster begin to move to it.
-        cluster.awaitEverywhere(() -> cluster.quorum().image().topics().values().stream()
-                .flatMap(topic -> topic.replicas().stream())
-                .allMatch(partition -> partition.isr().size() == 3));
 
         cluster.quorum().cutOff(2);
         cluster.quorum().cutOff(3);

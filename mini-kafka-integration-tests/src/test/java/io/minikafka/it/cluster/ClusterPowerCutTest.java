@@ -59,8 +59,6 @@ final class ClusterPowerCutTest {
 
         cluster.start(1, 2, 3);
 
-        cluster.awaitEverywhere(() ->
-                Stream.of("safe", "fast").allMatch(topic -> first(topic).isr().size() == 3));
         assertThat(read()).containsExactly("a", "b");
         assertThat(first("safe").lossyEpoch()).isNegative();
         // A broker that started first may report a broken link until it checks that link again.
@@ -89,7 +87,7 @@ final class ClusterPowerCutTest {
 
         assertThat(first("safe").leader()).isEqualTo(PartitionImage.NO_LEADER);
         cluster.start(2);
-        cluster.awaitEverywhere(() -> first("safe").isr().size() == 3);
+
         assertThat(read()).containsExactly("a", "b", "c");
     }
 

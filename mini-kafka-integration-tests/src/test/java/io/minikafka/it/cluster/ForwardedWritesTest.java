@@ -53,7 +53,7 @@ final class ForwardedWritesTest {
                 first.holds = true;
                 long request = client.send("produce", "{" + RECORD + "}");
                 await().atMost(Duration.ofSeconds(60)).until(() -> first.held != null);
-                cluster.start(2);
+                cluster.startUnsettled(2);
                 first.holds = false;
                 first.held.run();
 

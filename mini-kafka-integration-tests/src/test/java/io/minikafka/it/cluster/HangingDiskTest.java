@@ -110,7 +110,7 @@ final class HangingDiskTest {
                 new StringSerializer(),
                 new StringSerializer());
         awaitAcknowledged(sendToEachPartition());
-        awaitAllInSync();
+        cluster.awaitSettled();
         cluster.quorum()
                 .onDecision((before, after) -> after.existing("orders").replicas().stream()
                         .filter(partition ->
@@ -131,11 +131,6 @@ final class HangingDiskTest {
 
     private List<PartitionImage> partitions() {
         return cluster.quorum().image().existing("orders").replicas();
-    }
-
-    private void awaitAllInSync() {
-        cluster.awaitEverywhere(() ->
-                partitions().stream().allMatch(partition -> partition.isr().size() == 3));
     }
 
     private int controller() {
@@ -199,7 +194,7 @@ final class HangingDiskTest {
         }
 
         disks.get(stalled).recover();
-        awaitAllInSync();
+        cluster.awaitSettled();
         awaitAcknowledged(sendToEachPartition());
         assertEachRecordIsReadOnce();
         assertThat(decided).allSatisfy(partition -> assertThat(partition.isr()).containsAll(others(stalled)));
@@ -244,7 +239,7 @@ final class HangingDiskTest {
         }
         assertThat(doctor(1)).containsPattern("WARN +replication +" + stall);
         disks.get(2).recover();
-        awaitAllInSync();
+        cluster.awaitSettled();
     }
 
     @Tag("process")
@@ -266,7 +261,7 @@ final class HangingDiskTest {
         disks.get(2).recover();
         cluster.start(3);
         await().atMost(LIMIT).until(() -> !metrics(cluster.broker(1)).contains("slow{broker=\"2\"} 1"));
-        awaitAllInSync();
+        cluster.awaitSettled();
         assertEachRecordIsReadOnce();
     }
 

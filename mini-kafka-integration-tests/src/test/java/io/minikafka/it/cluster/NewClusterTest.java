@@ -24,7 +24,9 @@ final class NewClusterTest {
     /** It begins with one voter and one copy of everything. Nobody should kill that broker because all seems to be well. */
     @Test
     void itsBrokersAreReadyWhenTheClusterCanLoseAnyOfThem() {
-        try (TestCluster cluster = TestCluster.start(folder, 3)) {
+        try (TestCluster cluster = new TestCluster(folder, 3, Map.of())) {
+            cluster.startUnsettled(1, 2, 3);
+
             cluster.broker(2).awaitReady();
 
             assertThat(cluster.quorum().voters()).containsExactlyInAnyOrder(1, 2, 3);

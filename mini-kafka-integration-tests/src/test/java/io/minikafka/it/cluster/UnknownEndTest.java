@@ -72,7 +72,7 @@ final class UnknownEndTest implements RequestHook {
                         cluster.dataFolder(id).resolve("replication-offset-checkpoint"), "0\n1\norders 0 1\n");
             }
             refusesFollowers = true;
-            cluster.start(1, 2, 3);
+            cluster.startUnsettled(1, 2, 3);
 
             try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(
                     Map.of("bootstrap.servers", cluster.bootstrap()),

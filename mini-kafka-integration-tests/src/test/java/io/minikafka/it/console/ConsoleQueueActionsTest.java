@@ -60,10 +60,8 @@ final class ConsoleQueueActionsTest {
                         "false")); // the coordinator stays
         cluster.start(1, 2, 3);
         browser = CHROMIUM.openTab();
-        int id = browser.await()
-                .ignoring(AssertionError.class)
-                .until(d ->
-                        new Rpc(cluster.broker(1).address()).call("findCoordinator", "{'keyType':'group','key':'any'}"))
+        int id = new Rpc(cluster.broker(1).address())
+                .call("findCoordinator", "{'keyType':'group','key':'any'}")
                 .get("brokerId")
                 .asInt();
         coordinator = new Rpc(cluster.broker(id).address());

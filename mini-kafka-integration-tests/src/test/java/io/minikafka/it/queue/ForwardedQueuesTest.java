@@ -232,7 +232,7 @@ final class ForwardedQueuesTest {
                 waiting = client.send("receive", "{group:'%1$s',topics:['%1$s'],maxWaitMs:25000}".formatted(name));
                 client.call("apiVersions", "{}").result();
             } finally {
-                cluster.start(3);
+                cluster.startUnsettled(3);
             }
 
             assertThat(client.await(waiting).result().at("/records/0/value").asText())

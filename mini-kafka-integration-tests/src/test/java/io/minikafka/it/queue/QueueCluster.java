@@ -28,10 +28,10 @@ final class QueueCluster implements AutoCloseable {
     void start() throws IOException {
         brokers.start(1, 2, 3);
         try (RawClient client = new RawClient(brokers.broker(1).address())) {
-            TestQueue.eventually(() -> coordinator = client.call("findCoordinator", "{keyType:'group',key:'any'}")
+            coordinator = client.call("findCoordinator", "{keyType:'group',key:'any'}")
                     .result()
                     .get("brokerId")
-                    .asInt());
+                    .asInt();
         }
         leader = coordinator % 3 + 1;
         third = leader % 3 + 1;

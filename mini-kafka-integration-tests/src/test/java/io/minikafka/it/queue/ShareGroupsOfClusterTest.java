@@ -69,12 +69,9 @@ final class ShareGroupsOfClusterTest {
 
     private static int coordinator(TestCluster cluster) throws IOException {
         try (RawClient client = new RawClient(cluster.broker(1).address())) {
-            return await().atMost(LIMIT)
-                    .until(
-                            () -> client.call("findCoordinator", "{keyType:'group',key:'mailers'}")
-                                    .envelope(),
-                            answer -> answer.has("result"))
-                    .at("/result/brokerId")
+            return client.call("findCoordinator", "{keyType:'group',key:'mailers'}")
+                    .result()
+                    .get("brokerId")
                     .asInt();
         }
     }

@@ -374,7 +374,6 @@ final class SingleSignOnTest extends SingleSignOnTestBase {
                 "cluster.keystore.location=" + key, "tls=auto", "tls.required=false", "super.users=Group:payments"));
         try (TestCluster cluster = new TestCluster(folder.resolve("cluster"), 2, settings)) {
             cluster.start(1, 2);
-            cluster.awaitMetadata();
             page = new LoginPage(cluster.broker(1).address());
             String response = provider.respondTo(page.authorizationUrl());
 

@@ -96,7 +96,7 @@ final class FirstUseTest {
     void inACluster() throws Exception {
         List<Integer> ports = FreePorts.choose(3);
         try (RatisCluster cluster = new RatisCluster(folder, ports)) {
-            cluster.start(1, 2, 3);
+            cluster.startUnsettled(1, 2, 3);
             useEachTopic(ports.stream()
                     .map(port -> new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
                     .toList());
