@@ -276,6 +276,7 @@
         <netty.version>4.2.22.Final</netty.version>
         <!-- As Spring Boot 3.5.16 manages it: the clients are tested with it too. -->
         <netty41.version>4.1.135.Final</netty41.version>
+        <!-- Jackson 3 needs Java 17, and the clients run on Java 11. -->
         <jackson.version>2.23.1</jackson.version>
         <slf4j.version>2.0.20</slf4j.version>
         <logback.version>1.6.10</logback.version>
@@ -290,13 +291,13 @@
         <jose4j.version>0.9.7</jose4j.version>
         <!-- The console's charts. A script of the console names the version too: components/chart.js. -->
         <uplot.version>1.6.30</uplot.version>
-        <!-- Raft for the metadata of a cluster. ratis-metrics-default must exist in the same version. -->
+        <!-- Raft for the metadata of a cluster. ratis-metrics-default must exist in the same version, and was not available in 3.3.1. -->
         <ratis.version>3.3.0</ratis.version>
         <!-- As Ratis wants it. -->
         <ratis.thirdparty.version>1.1.0</ratis.thirdparty.version>
         <!-- The client for a bucket in S3. -->
         <aws.version>2.61.10</aws.version>
-        <!-- Single sign-on for the console. The second is as the first wants it. -->
+        <!-- Single sign-on for the console. The second stays in line 10, for which the first is built. -->
         <nimbus-oidc.version>11.39.1</nimbus-oidc.version>
         <nimbus-jose.version>10.11.2</nimbus-jose.version>
         <!-- The formats of schemas. The validator's line 2 is the one for Jackson 2. -->
@@ -323,8 +324,8 @@
              that our messages, record batches and files are checked against. -->
         <kafka.version>4.4.0</kafka.version>
         <!-- Clients that are still in use: the previous release, and the last of the two major versions before. -->
-        <kafka.previous.version>4.3.1</kafka.previous.version>
-        <kafka.clients3.version>3.9.1</kafka.clients3.version>
+        <kafka.previous.version>4.3.2</kafka.previous.version>
+        <kafka.clients3.version>3.9.2</kafka.clients3.version>
         <kafka.clients2.version>2.8.2</kafka.clients2.version>
 
         <errorprone.version>2.54.0</errorprone.version>
@@ -666,6 +667,7 @@
                     </exclusion>
                 </exclusions>
             </dependency>
+            <!-- This one, argparse4j, jopt-simple and metrics-core have the versions that Kafka's own POMs name. -->
             <dependency>
                 <groupId>org.pcollections</groupId>
                 <artifactId>pcollections</artifactId>

@@ -119,7 +119,7 @@
                 <!-- Fills in src/main/java-templates. -->
                 <groupId>org.codehaus.mojo</groupId>
                 <artifactId>templating-maven-plugin</artifactId>
-                <version>3.2.0</version>
+                <version>3.2.1</version>
                 <executions>
                     <execution>
                         <id>version</id>

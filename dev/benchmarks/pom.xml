@@ -54,6 +54,7 @@
                 <artifactId>kafka-server</artifactId>
                 <version>${kafka.version}</version>
             </dependency>
+            <!-- These four have the versions that Kafka's own POMs name. -->
             <dependency>
                 <groupId>net.sf.jopt-simple</groupId>
                 <artifactId>jopt-simple</artifactId>
@@ -168,7 +169,8 @@
         <dependency>
             <groupId>io.nats</groupId>
             <artifactId>jnats</artifactId>
-            <version>2.23.0</version>
+            <!-- 2.27.0 needs a version of bcprov-lts8on that was not available. -->
+            <version>2.26.4</version>
         </dependency>
         <dependency>
             <groupId>com.rabbitmq</groupId>

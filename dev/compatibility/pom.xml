@@ -19,6 +19,8 @@
         <maven.install.skip>true</maven.install.skip>
         <maven.deploy.skip>true</maven.deploy.skip>
         <spring-boot.version>4.2.1</spring-boot.version>
+        <!-- The newest in which kafka-clients-integration-tests was available. -->
+        <kafka.tests.version>4.3.1</kafka.tests.version>
         <mockito.version>5.25.0</mockito.version>
         <!-- Not skipTests: with that one, a run of these tests skips those of the modules that it needs. -->
         <skipCompatibilityTests>false</skipCompatibilityTests>
@@ -133,10 +135,9 @@
             <scope>test</scope>
         </dependency>
         <dependency>
-            <!-- This plugin and kafka-clients-integration-tests were not available in kafka.version. -->
             <groupId>org.apache.kafka</groupId>
             <artifactId>connect-file</artifactId>
-            <version>${kafka.previous.version}</version>
+            <version>${kafka.version}</version>
             <scope>test</scope>
         </dependency>
         <dependency>
@@ -150,7 +151,7 @@
         <dependency>
             <groupId>org.apache.kafka</groupId>
             <artifactId>kafka-clients-integration-tests</artifactId>
-            <version>${kafka.previous.version}</version>
+            <version>${kafka.tests.version}</version>
             <classifier>test</classifier>
             <scope>test</scope>
             <exclusions>
@@ -402,7 +403,7 @@
                                     <goal>unpack</goal>
                                 </goals>
                                 <configuration>
-                                    <artifact>org.apache.kafka:kafka_2.13:${kafka.previous.version}:jar:test</artifact>
+                                    <artifact>org.apache.kafka:kafka_2.13:${kafka.tests.version}:jar:test</artifact>
                                     <includes>kafka/api/TransactionsTest.class</includes>
                                     <outputDirectory>${project.build.testOutputDirectory}</outputDirectory>
                                     <overWriteReleases>true</overWriteReleases>

@@ -17,7 +17,7 @@
         <module>boot-4</module>
         <module>java-17</module>
         <module>quarkus-3.15</module>
-        <module>quarkus-3.33</module>
+        <module>quarkus-3.38</module>
         <module>tracing</module>
     </modules>
 

@@ -17,6 +17,7 @@
         <dependency>
             <groupId>io.smallrye.config</groupId>
             <artifactId>smallrye-config-core</artifactId>
+            <!-- As in Quarkus 3.15, the oldest that the bridge supports. -->
             <version>3.9.1</version>
             <scope>provided</scope>
         </dependency>

@@ -15,7 +15,7 @@
 
     <dependencies>
         <dependency>
-            <!-- Without Kafka's server. Spring Boot's dependency management chooses the version. -->
+            <!-- The oldest that the bridge supports, without Kafka's server. Spring Boot's dependency management chooses the version. -->
             <groupId>org.springframework.kafka</groupId>
             <artifactId>spring-kafka-test</artifactId>
             <version>3.1.0</version>

@@ -17,6 +17,7 @@
         <dependency>
             <groupId>org.testcontainers</groupId>
             <artifactId>testcontainers</artifactId>
+            <!-- The oldest that the bridge supports. The application chooses the version. -->
             <version>1.19.0</version>
         </dependency>
         <dependency>

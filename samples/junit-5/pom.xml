@@ -14,6 +14,7 @@
     <name>Mini Kafka: sample with JUnit 5 and Kafka's clients 2.8</name>
 
     <properties>
+        <!-- Old on purpose: JUnit as in Spring Boot 3.5, and the oldest clients that are tested. -->
         <junit.version>5.12.2</junit.version>
         <kafka.version>2.8.2</kafka.version>
     </properties>

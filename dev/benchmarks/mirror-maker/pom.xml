@@ -15,12 +15,12 @@
         <dependency>
             <groupId>org.apache.kafka</groupId>
             <artifactId>connect-mirror</artifactId>
-            <version>4.3.1</version> <!-- kafka.previous.version of the main build -->
+            <version>4.4.0</version> <!-- kafka.version of the main build -->
         </dependency>
         <dependency>
             <groupId>org.slf4j</groupId>
             <artifactId>slf4j-simple</artifactId>
-            <version>1.7.36</version>
+            <version>1.7.36</version> <!-- as Kafka's slf4j-api -->
         </dependency>
     </dependencies>
 

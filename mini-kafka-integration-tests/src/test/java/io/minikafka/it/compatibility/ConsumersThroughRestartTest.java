@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class ConsumersThroughRestartTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int PARTITIONS = 3;
-    private static final List<String> GROUPS = List.of("2.8.2", "3.9.1", "4.3.1", "classic", "consumer");
+    private static final List<String> GROUPS = List.of("2.8.2", "3.9.2", "4.3.2", "classic", "consumer");
 
     /** The default of fetch.max.wait.ms. */
     private static final int IDLE_FETCH_MS = 500;

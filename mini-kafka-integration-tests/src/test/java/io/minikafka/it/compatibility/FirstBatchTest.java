@@ -142,7 +142,7 @@ final class FirstBatchTest implements RequestHook {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"2.8.2", "3.9.1", "4.3.1"})
+    @ValueSource(strings = {"2.8.2", "3.9.2", "4.3.2"})
     void aForgottenProducerContinues(String version) throws Exception {
         try (Broker broker = TestBroker.start(data, FORGETFUL, "auto.create.topics.enable=true")) {
             assertThat(new KafkaVersion(version).run(Writer.class, TestBroker.addressOf(broker)))

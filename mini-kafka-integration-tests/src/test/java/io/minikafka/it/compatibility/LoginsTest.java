@@ -55,7 +55,7 @@ final class LoginsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"2.8.2", "3.9.1", "4.3.1", "4.4.0"})
+    @ValueSource(strings = {"2.8.2", "3.9.2", "4.3.2", "4.4.0"})
     void kafkaClients(String version) throws Exception {
         String settings = String.join(
                 "\n",

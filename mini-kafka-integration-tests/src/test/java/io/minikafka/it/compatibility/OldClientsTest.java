@@ -26,7 +26,7 @@ final class OldClientsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"2.8.2", "3.9.1", "4.3.1"})
+    @ValueSource(strings = {"2.8.2", "3.9.2", "4.3.2"})
     void createATopicWriteWithEachCodecAndReadAsAGroup(String version) throws Exception {
         assertThat(run(OldClient.class, version))
                 .isEqualTo(version + " read [none, gzip, snappy, lz4, zstd], committed 5, group Stable with 1 member");
@@ -34,7 +34,7 @@ final class OldClientsTest {
 
     /** Those before 4.0 have the first protocol of transactions. */
     @ParameterizedTest
-    @ValueSource(strings = {"2.8.2", "3.9.1", "4.3.1"})
+    @ValueSource(strings = {"2.8.2", "3.9.2", "4.3.2"})
     void commitAndAbortTransactions(String version) throws Exception {
         assertThat(run(TransactionalClient.class, version)).isEqualTo(TRANSACTIONS);
     }

@@ -73,7 +73,7 @@ final class Copies implements Workload {
             for (int i = 1; i <= groupSize; i++) {
                 addKafkasCopier(classPath(), "copier-" + i, byKafka);
             }
-            Path old = Path.of("target", "old-clients", "kafka-clients-3.9.1.jar");
+            Path old = Path.of("target", "old-clients", "kafka-clients-3.9.2.jar");
             addKafkasCopier(old + File.pathSeparator + classPath(), "old-copier", output("copied-by-kafka-3", admin));
             Numbers byMiniKafka = output("copied-by-mini-kafka", admin);
             add(

@@ -9,8 +9,8 @@
         <version>1</version>
     </parent>
 
-    <artifactId>quarkus-3.33</artifactId>
-    <name>Mini Kafka: project with Quarkus 3.33</name>
+    <artifactId>quarkus-3.38</artifactId>
+    <name>Mini Kafka: project with Quarkus 3.38</name>
 
     <properties>
         <sources>${project.basedir}/../quarkus</sources>
@@ -20,9 +20,10 @@
     <dependencyManagement>
         <dependencies>
             <dependency>
-                <groupId>io.quarkus</groupId>
+                <!-- The extension for Kafka was not available in 4.0.2.1, nor the platform's files in 3.39.3 and 3.40.1. -->
+                <groupId>io.quarkus.platform</groupId>
                 <artifactId>quarkus-bom</artifactId>
-                <version>3.33.2</version>
+                <version>3.38.1</version>
                 <type>pom</type>
                 <scope>import</scope>
             </dependency>
@@ -55,9 +56,9 @@
         </resources>
         <plugins>
             <plugin>
-                <groupId>io.quarkus</groupId>
+                <groupId>io.quarkus.platform</groupId>
                 <artifactId>quarkus-maven-plugin</artifactId>
-                <version>3.33.2</version>
+                <version>3.38.1</version>
                 <executions>
                     <execution>
                         <goals>
