@@ -1,6 +1,7 @@
 package io.minikafka.broker.cluster.replica;
 
 import io.minikafka.broker.log.EpochEnd;
+import io.minikafka.broker.log.sync.OffsetWaits;
 import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.topic.Partition;
@@ -49,8 +50,9 @@ public final class LeaderRole implements PartitionRole {
     private final Runnable wakeFollowers = followers::wake; // one object, so that a set has it once
     private final Runnable wakeReaders;
     private final ReentrantLock lock = new ReentrantLock();
-    private final CommitWaits waits = new CommitWaits();
-    private final CommitWaits deletions = new CommitWaits();
+    private final OffsetWaits waits = new OffsetWaits(); // for the high watermark, like the next
+    private final OffsetWaits producers = new OffsetWaits(); // which can try another broker
+    private final OffsetWaits deletions = new OffsetWaits(); // for the low watermark
     private final Map<Integer, Object> connections = new HashMap<>(); // the last one of each follower
     private final Queue<IsrProposal> refusedProposals = new ConcurrentLinkedQueue<>(); // for the next check
     private LeaderState state; // null before the first epoch
@@ -164,8 +166,9 @@ public final class LeaderRole implements PartitionRole {
         lock.lock();
         try {
             refusal = Optional.of(why);
-            open = waits.takeUpTo(Long.MAX_VALUE);
-            open.addAll(deletions.takeUpTo(Long.MAX_VALUE));
+            open = waits.takeAll();
+            open.addAll(producers.takeAll());
+            open.addAll(deletions.takeAll());
         } finally {
             lock.unlock();
         }
@@ -189,6 +192,7 @@ public final class LeaderRole implements PartitionRole {
                 change.run();
                 highWatermark = state.highWatermark();
                 committed = waits.takeUpTo(highWatermark.offset());
+                committed.addAll(producers.takeUpTo(highWatermark.offset()));
                 if (!deletions.isEmpty()) {
                     committed.addAll(deletions.takeUpTo(state.lowWatermark()));
                 }
@@ -321,7 +325,7 @@ public final class LeaderRole implements PartitionRole {
         List<CompletableFuture<Void>> open;
         lock.lock();
         try {
-            open = waits.takeOfProducers();
+            open = producers.takeAll();
         } finally {
             lock.unlock();
         }
@@ -347,6 +351,7 @@ public final class LeaderRole implements PartitionRole {
             state.avoid(slowDisks());
             proposal = refusal.isPresent() ? Optional.empty() : state.propose(partition.shouldHandOver(), now());
             waits.removeDone();
+            producers.removeDone();
             deletions.removeDone();
             settledUntilMs = deletions.isEmpty() ? state.settledUntilMs(now()) : UNSETTLED;
         } finally {
@@ -465,7 +470,7 @@ public final class LeaderRole implements PartitionRole {
             } else if (highWatermark.offset() >= offset) {
                 committed.complete(null);
             } else {
-                waits.add(offset, committed, safety == Safety.REPLICAS_WHILE_LEASED);
+                (safety == Safety.REPLICAS_WHILE_LEASED ? producers : waits).add(offset, committed);
             }
         } finally {
             lock.unlock();
