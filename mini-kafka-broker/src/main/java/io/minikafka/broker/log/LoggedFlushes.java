@@ -53,7 +53,7 @@ final class LoggedFlushes {
         List<Boolean> synced = SideBySide.forFsyncs(
                 "log-flusher",
                 changed,
-                log -> isDue.test(log) || failing.contains(log.partition())
+                log -> (isDue.test(log) || failing.contains(log.partition()))
                         ? flush(log)
                         : run(log, log.flusher::syncBatches));
         return complete && !synced.contains(false);

@@ -41,7 +41,7 @@ public final class Exchange<R> {
     private boolean isTranslated;
     private boolean holdsRequests;
     private boolean holdsResponses;
-    private boolean mayReleaseEarly; // its answer must not overtake that of the commit before it
+    private boolean mayReleaseEarly; // its answer takes the same way, whether or not it still holds requests
     private boolean isForwarded;
     private boolean isOverQuota; // its client gets no batches now
     private boolean completed;
@@ -127,12 +127,13 @@ public final class Exchange<R> {
 
     /**
      * Returns what any thread runs once the request has taken effect. From then on, the next request need not wait for the answer, and can
-     * share its sync. The event loop is woken for that only if there is a next request.
+     * share its sync. The event loop is woken for that only if there is a next request. A large request holds its reserved memory, and
+     * the connection, until the answer.
      */
     @SuppressWarnings("FutureReturnValueIgnored") // the answer ends the hold in any case
     public Runnable earlyRelease() {
         CompletableFuture<Void> applied = new CompletableFuture<>();
-        if (holdsRequests) {
+        if (holdsRequests && !client.inFlight().hasLargeRequest()) {
             mayReleaseEarly = true;
             client.inFlight().onNextRequest(() -> applied.thenRun(() -> client.onLoop(this::releaseRequests)));
         }
