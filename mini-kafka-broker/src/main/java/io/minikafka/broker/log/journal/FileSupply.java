@@ -98,8 +98,9 @@ public final class FileSupply {
     }
 
     /**
-     * Durably voids the frames of a file, and keeps it as the next one if there is none. After light traffic it is overwritten with
-     * zeros, so that deleted records do not stay in it. After heavy traffic it keeps the size that it has needed.
+     * Durably voids the frames of a file, and keeps it as the next one if there is none. Zeros overwrite its records, so
+     * that deleted ones do not stay in it. Those of a stream are left for the next use to overwrite, or each would be written three times.
+     * The file keeps the size that it has needed.
      *
      * @param usedBytes the size of its frames
      */
@@ -111,26 +112,33 @@ public final class FileSupply {
             }
             JournalFile file = new JournalFile(folder, nextId++);
             files.rename(used.file().path(), file.path());
-            int staleBytes = Math.min(filledBytes, Math.max(usedBytes, used.staleBytes()));
-            spare = usedBytes > filledBytes
-                    ? clear(new Blank(file, usedBytes, usedBytes), 0, PIECE_BYTES)
-                    : clear(new Blank(file, filledBytes, 0), staleBytes, PIECE_BYTES);
+            int bytes = Math.max(filledBytes, usedBytes);
+            int keptBytes = usedBytes > Math.min(filledBytes, PIECE_BYTES) ? usedBytes : 0;
+            int staleBytes = Math.min(bytes, Math.max(usedBytes, used.staleBytes()));
+            spare = clear(new Blank(file, bytes, keptBytes), staleBytes, PIECE_BYTES);
         });
     }
 
-    /** Gives the file its size, and so many zeros. It makes the name durable first: zeros under an earlier name would look like damage. */
-    private Blank clear(Blank blank, int zeros, int syncedBytes) throws IOException {
+    /**
+     * Gives the file its size, and zeros from the end of its stale bytes up to {@code end}. It makes the name durable first: zeros under an
+     * earlier name would look like damage. A last byte of 1 tells {@link JournalReader} not to expect zeros after the last frame.
+     */
+    private Blank clear(Blank blank, int end, int syncedBytes) throws IOException {
         try (FileChannel channel = files.open(blank.file().path(), StandardOpenOption.WRITE)) {
             files.syncFolder(folder);
             channel.truncate(blank.bytes());
-            ByteBuffer piece = ByteBuffer.allocate(Math.min(zeros, PIECE_BYTES));
-            for (int at = 0; at < zeros; ) {
-                FileSystem.writeFully(channel, piece.clear().limit(Math.min(piece.capacity(), zeros - at)), at);
+            int start = blank.staleBytes();
+            ByteBuffer piece = ByteBuffer.allocate(Math.min(end - start, PIECE_BYTES));
+            for (int at = start; at < end; ) {
+                FileSystem.writeFully(channel, piece.clear().limit(Math.min(piece.capacity(), end - at)), at);
                 at += piece.limit();
-                if (at == zeros || at % syncedBytes == 0) {
+                if (at < end && (at - start) % syncedBytes == 0) {
                     channel.force(false);
                 }
             }
+            FileSystem.writeFully(
+                    channel, ByteBuffer.wrap(new byte[] {(byte) (start > 0 ? 1 : 0)}), blank.bytes() - 1L);
+            channel.force(false);
             return blank;
         } catch (IOException e) {
             files.delete(blank.file().path());
