@@ -55,8 +55,6 @@ public final class PartitionWrites implements WriteOrder.Writes {
     private RecordCheck schemas; // null unless its topic validates schemas
     private HandedOff handedOff; // null unless an appender thread has got it
 
-    private int partitions; // at most
-    private PartitionLog gathering; // null unless syncs wait for the end of the request
     private List<Pending> pending = List.of(); // a request that waits for nothing makes no list
     private boolean replicated;
     private Future<?> timer; // null unless the response waits for replicas
@@ -96,11 +94,6 @@ public final class PartitionWrites implements WriteOrder.Writes {
     public interface Element {
         /** The size of its batches in the request. Does not throw. */
         int bytes();
-
-        /** The highest possible number of its parts. Does not throw. */
-        default int maxParts() {
-            return 1;
-        }
 
         /** Adds its partition, if that exists. Does not throw. */
         void addTo(TransactionalWrites transaction);
@@ -154,9 +147,6 @@ public final class PartitionWrites implements WriteOrder.Writes {
     @Override
     public CompletableFuture<?> prepare() {
         elements = request.elements();
-        for (Element element : elements) {
-            partitions += element.maxParts();
-        }
         Optional<CompletableFuture<?>> created = request.createTopics();
         return created.isEmpty()
                 ? transaction.join(elements)
@@ -180,9 +170,6 @@ public final class PartitionWrites implements WriteOrder.Writes {
                 handedOff = null;
             }
             parts = null;
-        }
-        if (gathering != null) {
-            gathering.durability().startGatheredSyncs();
         }
         return this::respond;
     }
@@ -238,9 +225,6 @@ public final class PartitionWrites implements WriteOrder.Writes {
         ByteBuffer batches = part.batches();
         if (schemas == null || !schemas.isOf(partition)) {
             schemas = writer.schemaCheck(client.access(), partition);
-        }
-        if (log.durability().gatherSyncs(partitions)) {
-            gathering = log;
         }
         BatchWriter.Checked checked = writer.check(partition, batches, work, transaction, schemas);
         if (!log.appends.mayWait(checked.stored()) && !UnblockedLoops.isOnSpareLoop(client.channel())) {

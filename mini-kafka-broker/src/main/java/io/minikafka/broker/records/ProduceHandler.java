@@ -170,11 +170,6 @@ record ProduceHandler(
             }
 
             @Override
-            public int maxParts() {
-                return element.partition < 0 ? element.records.map(List::size).orElse(1) : 1;
-            }
-
-            @Override
             public List<Part> split() {
                 if (notCreated.containsKey(element.topic)) {
                     throw notCreated.get(element.topic);

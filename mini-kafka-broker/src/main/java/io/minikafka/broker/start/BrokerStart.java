@@ -66,6 +66,7 @@ import io.netty.util.concurrent.EventExecutor;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -337,11 +338,13 @@ public final class BrokerStart {
                 topics,
                 new TransactionStart.Leaders(registry, leaders(metadata), groups, metadata, routing, folder));
         TransactionCoordinator coordinator = transactions.run();
+        List<EventExecutor> writers = context.threads.startForLoops(
+                "mini-kafka-writer", config.network().threads());
+        context.writeLoops.add(writers);
         writer = new BatchWriter(
                 config.network().maxRequestBytes(),
                 context.clock,
-                context.threads.startForLoops(
-                        "mini-kafka-writer", config.network().threads()),
+                writers,
                 context.threads.start("mini-kafka-compressor"),
                 port.memory().forOffloadedRequests());
         writer.withSchemas(features.schemas);

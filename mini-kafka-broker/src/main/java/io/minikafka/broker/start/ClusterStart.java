@@ -225,6 +225,7 @@ final class ClusterStart {
     /** Gives the partitions of this broker their roles, and copies those that it follows. */
     ReplicaManager replicas(LogsStart logs) {
         EventLoopGroup loops = ReplicaThreads.newLoops(config.replicaFetchers());
+        start.writeLoops.add(loops);
         start.teardown.onClose(
                 "mini-kafka-replica",
                 () -> loops.shutdownGracefully(0, 10, TimeUnit.SECONDS).awaitUninterruptibly());

@@ -103,6 +103,7 @@ final class GroupStart {
 
         EventExecutor owner =
                 context.threads.watch("group coordinator thread", context.threads.start("mini-kafka-groups"));
+        context.writeLoops.add(owner);
         if (!metadata.isCluster()) {
             endsAfterLoss = LostRecords.ends(registry, folder.lostLastWrites());
         }

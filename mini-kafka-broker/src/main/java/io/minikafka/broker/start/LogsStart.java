@@ -77,7 +77,9 @@ final class LogsStart {
                 folder,
                 log,
                 JournalConfig.from(
-                        context.config.journalFileBytes(), context.threads.flushThreads("mini-kafka-journal", 1)),
+                        context.config.journalFileBytes(),
+                        context.threads.flushThreads("mini-kafka-journal", 1),
+                        context.writeLoops),
                 context.config.bucket().isEmpty()
                         ? Optional.empty()
                         : Optional.of(new EmptyLogGuard(folder, context.features.bucket::refusalOfEmptyLog)));

@@ -118,6 +118,7 @@ final class PortStart {
         // Watching a loop would start its thread, which an idle broker does not need.
         EventLoopGroup loops = NetworkServer.newLoops(
                 context.config.network(), loop -> onLoopStart.accept(context.threads.watch("network thread", loop)));
+        context.writeLoops.add(loops);
         context.metrics.with(new NetworkMetrics(connections, loops));
         EventLoopGroup unblocked = new UnblockedLoops(
                 loops, folder.files(), () -> NetworkServer.newLoops(context.config.network(), loop -> {}));

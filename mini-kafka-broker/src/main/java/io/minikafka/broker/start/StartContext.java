@@ -7,6 +7,7 @@ import io.minikafka.broker.connection.OpenConnections;
 import io.minikafka.broker.feature.bucket.restore.StartRestore;
 import io.minikafka.broker.health.PeriodicTasks;
 import io.minikafka.broker.log.SteadyClock;
+import io.minikafka.broker.log.sync.WriteLoops;
 import io.minikafka.broker.metrics.BrokerMetrics;
 import io.minikafka.broker.metrics.RequestMetrics;
 import io.minikafka.broker.overload.HeapBudgets;
@@ -58,6 +59,7 @@ public final class StartContext {
     final List<Supplier<List<DescribeBroker.SecurityProblem>>> securityProblems = new CopyOnWriteArrayList<>();
 
     final BrokerThreads threads;
+    final WriteLoops writeLoops = new WriteLoops();
     final EventExecutor view;
     final EventExecutor worker;
     final Dispatcher dispatcher;

@@ -71,6 +71,7 @@ final class TransactionStart {
         this.folder = leaders.folder();
         ProducerIds producerIds = new ProducerIds(leaders.metadata());
         this.owner = context.threads.start("mini-kafka-transactions");
+        context.writeLoops.add(owner);
         this.state = new InternalTopicLogs(
                 registry,
                 leaders.leaders(),

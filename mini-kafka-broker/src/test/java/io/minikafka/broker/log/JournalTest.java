@@ -16,7 +16,9 @@ import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
+import io.netty.channel.embedded.EmbeddedChannel;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -48,15 +50,17 @@ final class JournalTest {
     }
 
     @Test
-    void theAppendsOfARequestShareOneFsync() {
-        logs.filled().disk.takeForced();
+    void theAppendsOfALoopsIterationShareOneFsync() {
+        EmbeddedChannel loop = new EmbeddedChannel();
+        logs.filled().loops.add(loop.eventLoop());
+        logs.disk.takeForced();
 
         for (TopicPartition partition : List.of(A, B)) {
-            assertThat(logs.log(partition).durability().gatherSyncs(2)).isTrue();
             logs.append(partition, 10);
             assertThat(logs.threads.run()).isZero();
         }
-        logs.log(B).durability().startGatheredSyncs();
+        loop.runPendingTasks();
+        assertThat(forced()).as("the disk has not proved fast").isEmpty();
         logs.threads.run();
 
         assertThat(forced()).containsExactly("journal");
@@ -64,19 +68,42 @@ final class JournalTest {
     }
 
     @Test
-    void aRequestThatNeverEndsDelaysItsOwnSyncBrieflyAndNoOther() {
-        logs.filled().log(A).durability().gatherSyncs(2);
-        logs.append(A, 10);
-        logs.threads.pass(20);
-        logs.threads.run();
-        assertThat(logs.acknowledged.get(A)).hasSize(5);
+    void aStreamIsNotWrittenAThirdTimeAsZerosAndLeavesNoRecordsBehind() throws IOException {
+        logs.filledBytes = 1 << 20;
+        logs.filled().manager.checkpoint();
+        for (int i = 0; i < 30; i++) {
+            logs.append(A, 16_000);
+            logs.threads.run();
+        }
 
-        logs.log(A).durability().gatherSyncs(2);
-        logs.append(A, 10);
-        logs.append(B, 10);
-        logs.threads.run();
+        logs.manager.checkpoint();
 
-        assertThat(logs.acknowledged.get(B)).hasSize(5);
+        assertThat(logs.journalFiles().getLast())
+                .content(StandardCharsets.ISO_8859_1)
+                .contains("v".repeat(16_000));
+        for (int i = 0; i < 4; i++) {
+            logs.manager.checkpoint();
+        }
+        for (Path file : logs.journalFiles()) {
+            assertThat(file).hasBinaryContent(new byte[logs.filledBytes]);
+        }
+    }
+
+    @Test
+    void whatAStreamHasLeftInAFileIsNoDamage() {
+        logs.filledBytes = 1 << 20;
+        logs.filled();
+        for (int i = 0; i < 30; i++) {
+            logs.append(A, 16_000);
+            logs.threads.run();
+        }
+        logs.manager.checkpoint();
+        logs.manager.checkpoint();
+        logs.write();
+
+        assertSurvivesAPowerCut();
+
+        assertThat(logs.manager.losses().partitionCount()).isZero();
     }
 
     @Test
@@ -148,17 +175,6 @@ final class JournalTest {
         logs.manager.closeCleanly();
         assertNoTraceOfAJournal();
         assertSurvivesAPowerCut();
-    }
-
-    @Test
-    void aRefusedAppendOfARequestDelaysNoLaterOne() {
-        logs.filled().log(A).durability().gatherSyncs(2);
-        logs.log(A).durability().startGatheredSyncs();
-
-        logs.append(A, 10);
-        logs.threads.run();
-
-        assertThat(logs.acknowledged.get(A)).hasSize(5);
     }
 
     @Test
@@ -425,7 +441,6 @@ final class JournalTest {
 
         logs.filled();
 
-        assertThat(logs.log(A).durability().gatherSyncs(2)).isFalse();
         assertNoTraceOfAJournal();
     }
 

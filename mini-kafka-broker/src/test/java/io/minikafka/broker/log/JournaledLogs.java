@@ -11,6 +11,7 @@ import io.minikafka.broker.log.segment.FlushConfig;
 import io.minikafka.broker.log.segment.FlushPolicy;
 import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.broker.log.sync.JournalConfig;
+import io.minikafka.broker.log.sync.WriteLoops;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.TopicPartition;
@@ -42,6 +43,7 @@ public final class JournaledLogs implements AutoCloseable {
     ManualFlushThreads threads;
     DataFolder folder;
     LogManager manager;
+    final WriteLoops loops = new WriteLoops();
     int filledBytes = 16 << 10;
     int maxFileBytes = JournalConfig.NONE.maxFileBytes();
     Executor storage = Runnable::run;
@@ -105,7 +107,7 @@ public final class JournaledLogs implements AutoCloseable {
         manager = LogManager.open(
                 folder,
                 new LogContext(disk, clock, storage, Duration.ofDays(1), threads),
-                new JournalConfig(filledBytes, maxFileBytes, threads),
+                new JournalConfig(filledBytes, maxFileBytes, threads, loops),
                 Optional.empty());
         specs.forEach((partition, spec) -> manager.openLogs(Map.of(partition, spec))); // in a fixed order
     }

@@ -3,7 +3,6 @@ package io.minikafka.broker.cluster.replica;
 import io.minikafka.broker.health.OncePerMinute;
 import io.minikafka.broker.log.EpochEnd;
 import io.minikafka.broker.log.LogAppends;
-import io.minikafka.broker.log.PartitionLog;
 import io.minikafka.broker.storage.SideBySide;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.Fetch;
@@ -315,16 +314,9 @@ final class ReplicaFetcher implements AutoCloseable {
 
     private void takeAll(long number, Reply<Fetch.Result> reply) {
         int position = reply.attachment().readerIndex();
-        PartitionLog gathering = null; // unless syncs wait for the end of this response
         for (Fetch.Records element : reply.result().partitions) {
             Copy copy = copies.get(element.partition);
             if (copy != null && copy.namedIn <= number) {
-                PartitionLog log = copy.role.log();
-                if (element.size > 0
-                        && log.durability()
-                                .gatherSyncs(reply.result().partitions.size())) {
-                    gathering = log;
-                }
                 try {
                     take(copy, element, reply.attachment().slice(position, element.size));
                 } catch (RuntimeException e) { // the other partitions go on
@@ -332,9 +324,6 @@ final class ReplicaFetcher implements AutoCloseable {
                 }
             }
             position += element.size;
-        }
-        if (gathering != null) {
-            gathering.durability().startGatheredSyncs();
         }
     }
 

@@ -26,7 +26,7 @@ public final class Frame {
         return true;
     }
 
-    int sizeInBytes() {
+    public int sizeInBytes() {
         return buffer.position();
     }
 

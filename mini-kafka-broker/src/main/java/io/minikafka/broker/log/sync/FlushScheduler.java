@@ -59,8 +59,6 @@ final class FlushScheduler {
     private volatile boolean closed;
     private JournalMark mark; // null unless the log may use the journal
     private volatile JournaledLog journaled; // null until it syncs its commits
-    private volatile int
-            gathering; // during which the next append leaves the start of its round to its request; 0 for none
 
     FlushScheduler(
             TopicPartition partition,
@@ -108,17 +106,6 @@ final class FlushScheduler {
         }
     }
 
-    /** See {@link LogDurability#gatherSyncs}. */
-    boolean gather(int logs) {
-        boolean gathers = logs > 1 && journaled != null && config.syncsEachCommit();
-        gathering = gathers ? journaled.commits().gathering() : 0;
-        return gathers;
-    }
-
-    void endGathering() {
-        journaled.commits().endGathering();
-    }
-
     private boolean isInJournal(long offset) {
         return journaled != null && journaled.hasAdded(offset);
     }
@@ -140,12 +127,7 @@ final class FlushScheduler {
     /** Records up to {@code endOffset} were appended. */
     void appended(long endOffset) {
         if (isInJournal(endOffset)) {
-            if (gathering == journaled.commits().gathering()) {
-                gathering = 0;
-                journaled.commits().startSoon();
-            } else {
-                journaled.commits().start();
-            }
+            journaled.commits().start();
             return;
         }
         FlushConfig now = config;

@@ -2,30 +2,29 @@ package io.minikafka.broker.log.sync;
 
 import io.minikafka.broker.log.journal.JournalEntry;
 import io.minikafka.broker.log.sync.JournaledLog.Tail;
+import io.minikafka.broker.log.sync.WriteLoops.Loop;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Group commit across logs. Appends copy their batches into the open {@link Round} while the journal's thread syncs the one before.
+ * Group commit across logs. Appends copy their batches into the open {@link Round} while the one before is synced.
  *
- * <p>Threads: any; one round at a time runs on the journal's thread. {@code lock} guards the fields after it, and is held for a copy at most.
+ * <p>Threads: any. One round at a time runs, on the journal's thread or on one of the {@link WriteLoops}, so a hanging disk holds at
+ * most one loop. {@code lock} guards the fields after it, and is held for a copy at most.
  */
 final class GroupCommit {
     private static final Logger LOG = LoggerFactory.getLogger(GroupCommit.class);
 
-    /** The longest time for which a slow or failed request can delay its own appends. */
-    private static final long MAX_GATHER_MS = 20;
-
+    final SyncRoutes routes = new SyncRoutes(System.nanoTime());
     private final Journal journal;
     private final FlushThreads thread;
-    private final AtomicInteger gathering = new AtomicInteger(1);
+    private final WriteLoops loops;
     private final ReturningWriters writers = new ReturningWriters(System::nanoTime);
     private Round other = new Round(); // only for the round that runs
     private final Object lock = new Object();
@@ -33,13 +32,14 @@ final class GroupCommit {
     private List<JournaledLog> behind = new ArrayList<>(); // whose batches have to be read from their segments
     private final Map<Long, Long> lastRounds = new HashMap<>(); // by mark id
     private boolean isRunning;
-    private volatile boolean isDue;
-    private boolean isTimed;
+    private boolean isDue; // whether the journal's thread has to run another round
+    private List<Loop> next = new ArrayList<>(); // that would run another round themselves
     private boolean isDropping;
 
-    GroupCommit(Journal journal, FlushThreads thread) {
+    GroupCommit(Journal journal, JournalConfig config) {
         this.journal = journal;
-        this.thread = thread;
+        this.thread = config.thread();
+        this.loops = config.loops();
     }
 
     boolean isUsable() {
@@ -82,40 +82,50 @@ final class GroupCommit {
         }
     }
 
-    /** Changes whenever a request ends its gathering. */
-    int gathering() {
-        return gathering.get();
+    /** Syncs all that was added: now, after the queued work of this loop, or after the round that runs. */
+    void start() {
+        loops.current().ifPresentOrElse(this::queueStart, this::startOnThread);
     }
 
-    void endGathering() {
-        gathering.incrementAndGet();
-        start();
+    private void queueStart(Loop loop) {
+        if (!loop.hasQueuedStart) {
+            loop.hasQueuedStart = offerRound(loop);
+        }
     }
 
-    /** For appends whose request will call {@link #endGathering} after its last one, unless it is slow. */
-    void startSoon() {
+    private boolean offerRound(Loop loop) {
+        try {
+            loop.thread.execute(() -> startOn(loop));
+            return true;
+        } catch (RejectedExecutionException | OutOfMemoryError e) {
+            startOnThread();
+            return false;
+        }
+    }
+
+    /** A loop takes only a round that needs nothing but one small write and its fsync. */
+    private void startOn(Loop loop) {
+        loop.hasQueuedStart = false;
+        boolean isFast;
         synchronized (lock) {
-            if (isTimed) {
+            isFast = behind.isEmpty() && routes.usesLoop(open.frame.sizeInBytes(), System.nanoTime());
+            if (isFast && (open.logs.isEmpty() || isRunning)) {
+                if (!open.logs.isEmpty() && !next.contains(loop)) {
+                    next.add(loop);
+                }
                 return;
             }
-            isTimed = true;
+            isFast = isFast && journal.isReadyFor(open.frame);
+            isRunning |= isFast;
         }
-        try {
-            thread.schedule(this::onTimer, MAX_GATHER_MS);
-        } catch (RejectedExecutionException | OutOfMemoryError e) {
-            onTimer();
+        if (isFast) {
+            runRound(() -> {});
+        } else {
+            startOnThread();
         }
     }
 
-    private void onTimer() {
-        synchronized (lock) {
-            isTimed = false;
-        }
-        start();
-    }
-
-    /** Syncs all that was added, now or after the round that runs. */
-    void start() {
+    private void startOnThread() {
         synchronized (lock) {
             isDue = !open.logs.isEmpty() || !behind.isEmpty();
             if (isRunning || !isDue) {
@@ -128,29 +138,36 @@ final class GroupCommit {
 
     private void submit() {
         try {
-            thread.execute(this::runRound);
+            thread.execute(() -> runRound(() -> {
+                takeTails();
+                writers.await();
+            }));
         } catch (RejectedExecutionException | OutOfMemoryError e) {
             journal.close(); // the logs sync their segments, or fail those who wait
-            runRound();
+            runRound(this::takeTails);
         }
     }
 
-    private void runRound() {
+    private void runRound(Runnable gather) {
         try {
-            takeTails();
-            writers.await();
+            gather.run();
             Round round = swap();
-            if (round.logs.isEmpty() || journal.write(round)) {
-                writers.synced();
-                round.logs.forEach(GroupCommit::written);
-                writers.linger(() -> isDue);
-            } else {
-                drop(round);
+            if (!round.logs.isEmpty()) {
+                write(round);
             }
         } finally {
-            if (isAnotherDue()) {
-                submit();
-            }
+            startNext();
+        }
+    }
+
+    private void write(Round round) {
+        long startNanos = System.nanoTime();
+        if (journal.write(round)) {
+            routes.synced(round.frame.sizeInBytes(), startNanos, System.nanoTime());
+            writers.synced();
+            round.logs.forEach(GroupCommit::written);
+        } else {
+            drop(round);
         }
     }
 
@@ -187,6 +204,7 @@ final class GroupCommit {
             writers.taken();
             open.begin(taken.number + 1);
             isDue = !behind.isEmpty();
+            next.clear();
             return taken;
         }
     }
@@ -213,10 +231,21 @@ final class GroupCommit {
         logs.forEach(log -> log.scheduler().request());
     }
 
-    private boolean isAnotherDue() {
+    /** Each loop that has waited is asked, because any of them may be busy. The first takes the round. */
+    private void startNext() {
+        boolean goesOn;
+        List<Loop> asked = List.of();
         synchronized (lock) {
+            goesOn = isDue;
             isRunning = isDue;
-            return isDue;
+            if (!isDue && !next.isEmpty()) {
+                asked = next;
+                next = new ArrayList<>();
+            }
         }
+        if (goesOn) {
+            submit();
+        }
+        asked.forEach(this::offerRound);
     }
 }

@@ -3,10 +3,12 @@ package io.minikafka.broker.log.sync;
 import io.minikafka.broker.health.FailureLog;
 import io.minikafka.broker.log.journal.FileSupply;
 import io.minikafka.broker.log.journal.FileSupply.Blank;
+import io.minikafka.broker.log.journal.Frame;
 import io.minikafka.broker.log.journal.JournalFile;
 import io.minikafka.broker.log.journal.JournalWriter;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.FileSystem;
+import io.minikafka.broker.storage.SideBySide;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -51,7 +53,7 @@ final class Journal {
     private final ReentrantLock releasing = new ReentrantLock();
     private volatile long releasedRound;
     private final ReentrantLock lock = new ReentrantLock();
-    private JournalWriter writer; // null between two files, like current
+    private volatile JournalWriter writer; // null between two files, like current
     private Contents current;
     private volatile boolean isPaused; // from a failure or a lack of space until the next checkpoint
     private volatile boolean isClosed;
@@ -66,6 +68,12 @@ final class Journal {
     /** Whether a frame would probably be written now. Does not wait. */
     boolean isUsable() {
         return !isPaused && !isClosed && sealed.size() < MAX_FILES;
+    }
+
+    /** Whether the frame would take only one write and one fsync. Does not wait. */
+    boolean isReadyFor(Frame frame) {
+        JournalWriter now = writer;
+        return now != null && !lock.isLocked() && now.hasRoomFor(frame);
     }
 
     /** No power cut brings back a frame of this round, or of an earlier one. */
@@ -216,11 +224,10 @@ final class Journal {
         releasing.lock();
         try {
             for (Contents contents : List.copyOf(sealed)) {
-                boolean isNeeded = false;
-                for (Map.Entry<JournaledLog, Long> log : contents.endOffsets.entrySet()) {
-                    isNeeded |= !sync(log.getKey(), log.getValue());
-                }
-                if (!isNeeded) {
+                List<JournaledLog> logs = contents.endOffsets.keySet().stream()
+                        .filter(log -> log.needsEntriesBefore(contents.endOffsets.get(log)))
+                        .toList();
+                if (!SideBySide.forFsyncs("log-flusher", logs, Journal::sync).contains(false)) {
                     release(contents);
                 }
             }
@@ -229,11 +236,9 @@ final class Journal {
         }
     }
 
-    private static boolean sync(JournaledLog log, long endOffset) {
+    private static boolean sync(JournaledLog log) {
         try {
-            if (log.needsEntriesBefore(endOffset)) {
-                log.syncSegments();
-            }
+            log.syncSegments();
             return true;
         } catch (IOException e) { // the checkpoint reports it
             LOG.debug("A log still needs the journal", e);

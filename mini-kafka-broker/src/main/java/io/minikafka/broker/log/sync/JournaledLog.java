@@ -21,9 +21,6 @@ import org.slf4j.LoggerFactory;
 final class JournaledLog {
     private static final Logger LOG = LoggerFactory.getLogger(JournaledLog.class);
 
-    /** Writing more than this twice takes longer than an fsync of the segment, and delays the small writes of other logs. */
-    private static final int MAX_WAITING_BYTES = 192 << 10;
-
     private static final long NO_ENTRIES = Long.MAX_VALUE;
 
     /** What became of batches that are in the segment only. */
@@ -78,8 +75,9 @@ final class JournaledLog {
 
     /** Adds the batches of an append to the open round, if they are few and continue what is there. Under the log's append lock. */
     void offer(LogView before, LogView after, ByteBuffer batches) {
+        commits.routes.appended(batches.remaining(), System.nanoTime());
         synchronized (lock) {
-            if (coveredOffset() == before.logEndOffset() && takes(batches.remaining())) {
+            if (coveredOffset() == before.logEndOffset() && takes(batches.remaining(), after)) {
                 add(before.logEndOffset(), after, batches);
             }
         }
@@ -95,19 +93,19 @@ final class JournaledLog {
     /** Reads what {@link #offer} has left out from the segment, and adds it. Later appends can then be offered again. */
     Tail takeTail() {
         try {
-          synchronized (lock) {
-            LogView view = newestView.get();
-            long from = coveredOffset();
-            int bytes = tailBytes(view);
-            if (bytes <= 0) {
-                return bytes == 0 ? Tail.TAKEN : Tail.UNSUITABLE;
+            synchronized (lock) {
+                LogView view = newestView.get();
+                long from = coveredOffset();
+                int bytes = tailBytes(view);
+                if (bytes <= 0) {
+                    return bytes == 0 ? Tail.TAKEN : Tail.UNSUITABLE;
+                }
+                Segment segment = activeSegment(view);
+                int end = activeBytes(view);
+                ByteBuffer buffer = ByteBuffer.allocate(bytes + Segment.OVERLAP_BYTES);
+                ByteBuffer batches = segment.whileUsed(() -> segment.readUnchanged(end - bytes, end, buffer));
+                return add(from, view, batches) ? Tail.TAKEN : Tail.NO_ROOM;
             }
-            Segment segment = activeSegment(view);
-            int end = activeBytes(view);
-            ByteBuffer buffer = ByteBuffer.allocate(bytes + Segment.OVERLAP_BYTES);
-            ByteBuffer batches = segment.whileUsed(() -> segment.readUnchanged(end - bytes, end, buffer));
-            return add(from, view, batches) ? Tail.TAKEN : Tail.NO_ROOM;
-          }
         } catch (IOException | RuntimeException | OutOfMemoryError e) { // its sync reports a lasting failure
             LOG.debug("{} is left out of the journal", name, e);
             return Tail.UNSUITABLE;
@@ -127,16 +125,25 @@ final class JournaledLog {
         }
         Segment active = activeSegment(view);
         boolean isSameSegment = activeSegment(covered).equals(active);
-        int bytes = activeBytes(view) - (isSameSegment ? activeBytes(covered) : 0);
-        return (isSameSegment || active.baseOffset() == from) && takes(bytes) && commits.isUsable() ? bytes : -1;
+        int bytes = bytesSince(covered, view);
+        return (isSameSegment || active.baseOffset() == from) && takes(bytes, view) && commits.isUsable() ? bytes : -1;
     }
 
     private long coveredOffset() {
         return Math.max(segments.durableOffset(), added == null ? 0 : added.logEndOffset());
     }
 
-    private boolean takes(int bytes) {
-        return mark != null && bytes <= MAX_WAITING_BYTES - waitingBytes && segments.mayBeContinued();
+    private boolean takes(int bytes, LogView view) {
+        int unsyncedBytes = bytesSince(segments.syncedView(), view);
+        return mark != null
+                && segments.mayBeContinued()
+                && commits.routes.usesJournal(waitingBytes + bytes, unsyncedBytes, System.nanoTime());
+    }
+
+    /** What the active segment has got since an {@code earlier} view, which may be null. */
+    private static int bytesSince(LogView earlier, LogView view) {
+        boolean isSameSegment = earlier != null && activeSegment(earlier).equals(activeSegment(view));
+        return activeBytes(view) - (isSameSegment ? activeBytes(earlier) : 0);
     }
 
     /** The batches are those from offset {@code from} to the end of {@code view}. */

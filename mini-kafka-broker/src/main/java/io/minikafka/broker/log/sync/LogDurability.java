@@ -118,18 +118,6 @@ public final class LogDurability {
         segments.sync(settled);
     }
 
-    /**
-     * To be called before an append of a request that writes to so many {@code logs}, so that they share one fsync. If it returns true
-     * for any of them, call {@link #startGatheredSyncs} on that one after the last append. Otherwise they wait some milliseconds.
-     */
-    public boolean gatherSyncs(int logs) {
-        return scheduler.gather(logs);
-    }
-
-    public void startGatheredSyncs() {
-        scheduler.endGathering();
-    }
-
     /** The log has gone from one view to the other with these batches. Under its append lock, and before {@link #appended}. */
     public void written(LogView before, LogView after, ByteBuffer batches) {
         scheduler.written(before, after, batches);

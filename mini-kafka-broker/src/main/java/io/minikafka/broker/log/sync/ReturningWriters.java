@@ -2,7 +2,6 @@ package io.minikafka.broker.log.sync;
 
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -13,27 +12,7 @@ import java.util.function.LongSupplier;
  */
 final class ReturningWriters {
     private static final long MAX_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
-    private static final long LINGER_NANOS = TimeUnit.MICROSECONDS.toNanos(250);
-
-    /** Waking a thread takes some 50 µs, which counts only beside an fsync that is shorter than this. */
-    private static final long FAST_SYNC_NANOS = TimeUnit.MICROSECONDS.toNanos(500);
-
-    /** Each wait in vain doubles the number of occasions that pass before the next. */
-    private static final class Backoff {
-        private static final int MAX_SKIPPED = 255;
-
-        private int skipped;
-        private int left;
-
-        boolean allows() {
-            return left-- <= 0;
-        }
-
-        void ended(boolean wasInVain) {
-            skipped = wasInVain ? Math.min(MAX_SKIPPED, 2 * skipped + 1) : skipped / 2;
-            left = skipped;
-        }
-    }
+    private static final int MAX_SKIPPED = 255;
 
     private final LongSupplier nanoTime;
     private volatile int entries; // of the open round
@@ -42,9 +21,8 @@ final class ReturningWriters {
     private long takenNanos;
     private long untilNanos;
     private int taken; // entries of the round that runs
-    private boolean isFast;
-    private final Backoff waits = new Backoff();
-    private final Backoff lingering = new Backoff();
+    private int skipped; // the length of the backoff, in occasions. Each wait in vain doubles it
+    private int leftToSkip;
 
     ReturningWriters(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
@@ -69,14 +47,13 @@ final class ReturningWriters {
     /** The round is on the disk, and its writers are about to be answered. Waiting half of that time again gains more than it costs. */
     void synced() {
         long now = nanoTime.getAsLong();
-        isFast = now - takenNanos < FAST_SYNC_NANOS;
         expected = taken + entries;
         untilNanos = now + Math.min(MAX_WAIT_NANOS, (now - takenNanos) / 2);
     }
 
     /** Returns when the open round should be written. */
     void await() {
-        if (entries >= expected || nanoTime.getAsLong() - untilNanos >= 0 || !waits.allows()) {
+        if (entries >= expected || nanoTime.getAsLong() - untilNanos >= 0 || leftToSkip-- > 0) {
             return;
         }
         waiting = Thread.currentThread();
@@ -84,18 +61,7 @@ final class ReturningWriters {
             LockSupport.parkNanos(untilNanos - nanoTime.getAsLong());
         }
         waiting = null;
-        waits.ended(entries < expected);
-    }
-
-    /** After a round: keeps the thread awake for a moment if the next is likely to become due. */
-    @SuppressWarnings("ThreadPriorityCheck") // the writers may need this core
-    void linger(BooleanSupplier isDue) {
-        if (isFast && !isDue.getAsBoolean() && lingering.allows()) {
-            long endNanos = nanoTime.getAsLong() + LINGER_NANOS;
-            while (!isDue.getAsBoolean() && nanoTime.getAsLong() - endNanos < 0) {
-                Thread.yield();
-            }
-            lingering.ended(nanoTime.getAsLong() - endNanos >= 0); // also if a busy machine took the core away
-        }
+        skipped = entries < expected ? Math.min(MAX_SKIPPED, 2 * skipped + 1) : skipped / 2;
+        leftToSkip = skipped;
     }
 }

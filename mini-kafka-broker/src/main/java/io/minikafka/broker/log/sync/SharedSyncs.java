@@ -45,7 +45,7 @@ public final class SharedSyncs {
         synchronized (creating) {
             if (commits == null) {
                 Journal created = new Journal(data, context, config);
-                commits = new GroupCommit(created, config.thread());
+                commits = new GroupCommit(created, config);
                 journal = created;
                 try {
                     config.thread().execute(isClosed ? created::close : created::prepare);

@@ -18,8 +18,13 @@
  * the log and opens it again. The start offset has no place in this order, because records can be deleted before they are synced.
  * A checkpoint stores the first two offsets as a {@link io.minikafka.broker.log.sync.FlushProgress}.
  *
- * <p>A small append copies its batches into the open {@code Round} of {@code GroupCommit}, whose thread writes one round after the other to the
- * {@code Journal}. After a large append, {@code FlushScheduler} has {@code SegmentSync} sync the log's own segments. A failed fsync
+ * <h2>Routes</h2>
+ *
+ * A small append copies its batches into the open {@code Round} of {@code GroupCommit}, which writes one round after the other to the
+ * {@code Journal}. A round starts when the appending loop has done its queued work. While the disk proves fast, that loop syncs the round
+ * itself; otherwise the journal's thread does. After a large append, {@code FlushScheduler} has {@code SegmentSync} sync the log's own segments on a
+ * flush thread. {@code SyncRoutes} makes both choices, and either route only has to raise the durable offset: {@code FlushScheduler} then
+ * completes the futures in its {@code OffsetWaits}. A failed round leaves its appends to the other route. A failed fsync
  * of a segment takes the log {@link io.minikafka.broker.log.sync.OutOfService}.
  *
  * <h2>Locks</h2>
@@ -38,6 +43,6 @@
  * GroupCommit.lock    SharedSyncs.creating
  * </pre>
  *
- * Futures complete, and listeners run, on the thread that synced. It then holds no lock below the third line.
+ * Futures complete, and listeners run, on the thread that synced, so they must not block. It then holds no lock below the third line.
  */
 package io.minikafka.broker.log.sync;

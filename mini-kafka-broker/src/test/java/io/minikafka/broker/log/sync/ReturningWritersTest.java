@@ -56,19 +56,6 @@ final class ReturningWritersTest {
         assertThat(delayed).isBetween(1, 12);
     }
 
-    @Test
-    void theThreadStaysAwakeOnlyOnAFastDiskAndRarelyInVain() {
-        round(1, 3000);
-        assertThat(microsOf(() -> writers.linger(() -> false))).isZero();
-
-        int lingered = 0;
-        for (int i = 0; i < 1000; i++) {
-            round(1, 100);
-            lingered += microsOf(() -> writers.linger(() -> false)) > 0 ? 1 : 0;
-        }
-        assertThat(lingered).isBetween(1, 12);
-    }
-
     private void round(int entries, long syncMicros) {
         for (int i = 0; i < entries; i++) {
             writers.added();
