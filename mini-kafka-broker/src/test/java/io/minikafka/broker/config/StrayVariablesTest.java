@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A broker with {@code --config} outside the image, in an environment that may be meant for other programs. */
 final class StrayVariablesTest {
@@ -72,6 +73,27 @@ final class StrayVariablesTest {
 
         assertThat(options.properties()).containsValue(variable.split("=", 2)[1]);
         assertThat(options.config().brokerId()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"KAFKA_LOG_RETENTION_HOURS=1", "KAFKA_LOG_RETENTION_BYTES=1", "KAFKA_LOG_CLEANUP_POLICY=compact"
+            })
+    void theShippedFileRefusesAVariableThatDeletesRecords(String variable) {
+        assertThatThrownBy(() -> parse(shipped(), variable))
+                .hasMessageStartingWith(variable + " contradicts log.retention.");
+    }
+
+    @Test
+    void theShippedFileKeepsAListenerWithoutAHostLocal() throws IOException {
+        BrokerConfig config =
+                parse(shipped(), "KAFKA_LISTENERS=PLAINTEXT://:9092").config();
+
+        assertThat(config.listeners().first().host()).isEqualTo("127.0.0.1");
+    }
+
+    private static String shipped() throws IOException {
+        return Files.readString(Path.of("../config/broker.properties")).replaceAll("(?m)^(#|broker\\.id=).*", "");
     }
 
     @Test

@@ -28,6 +28,9 @@ final class ExampleConfigTest {
     private static final Path FOLDER = Path.of("..", "config");
     private static final Pattern SETTING = Pattern.compile("#?([a-z.]+)=.*");
 
+    /** Defaults that protect only if a file states them; see {@code StrayVariablesTest}. */
+    private static final List<String> GUARDS = List.of("host", "log.retention.ms", "log.retention.bytes");
+
     static Stream<Arguments> examples() {
         return Stream.of(
                 Arguments.of("broker.properties", BrokerConfig.KEYS),
@@ -72,7 +75,7 @@ final class ExampleConfigTest {
         Map<String, String> properties = read(file);
 
         assertThat(keys)
-                .filteredOn(key -> properties.containsKey(key.name()))
+                .filteredOn(key -> properties.containsKey(key.name()) && !GUARDS.contains(key.name()))
                 .filteredOn(key -> SettingText.toNumber(key.name(), properties.get(key.name()))
                         .equals(key.defaultText()))
                 .extracting(Key::name)
