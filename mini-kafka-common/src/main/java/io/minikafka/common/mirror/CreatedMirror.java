@@ -11,6 +11,10 @@ public final class CreatedMirror {
 
     public final List<String> warnings;
 
+    public CreatedMirror(List<String> topics, List<String> warnings) {
+        this(topics, List.of(), warnings);
+    }
+
     public CreatedMirror(List<String> topics, List<String> skippedTopics, List<String> warnings) {
         this.topics = List.copyOf(topics);
         this.skippedTopics = List.copyOf(skippedTopics);
