@@ -86,13 +86,15 @@ final class TlsStart {
         return Optional.of(new Encryption(clients, EncryptedInbox::new, EncryptedOutbox::new, plain, brokers));
     }
 
-    /** Reads the files of a listener, unless its certificate has yet to be made. */
+    /** Reads the files of a listener. Its certificate may have yet to be made. */
     void check(ListenerConfig listener) throws IOException {
         if (listener.tls().own().isEmpty()) {
             made = madeCertificate().existing().orElse(null);
         }
         if (listener.tls().own().isPresent() || made != null) {
             clients(listener);
+        } else {
+            Certificates.checkTruststore(listener.tls());
         }
     }
 

@@ -82,6 +82,17 @@ public final class Certificates {
         }
     }
 
+    /** Fails as the constructor would for the truststore, and needs no certificate. */
+    public static void checkTruststore(TlsConfig config) {
+        try {
+            if (config.trusted().isPresent()) {
+                config.trusted().get().trustManagers();
+            }
+        } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
+            throw new ConfigException("TLS cannot begin: " + e.getMessage(), e);
+        }
+    }
+
     /** The first handler of a connection. */
     public SslHandler handler(Channel channel) {
         SslContext context = loaded.context.netty();

@@ -58,6 +58,13 @@ final class StartCheckTest {
         assertThat(files()).isEqualTo(before);
     }
 
+    @Test
+    void itReadsTheTruststoreBeforeThereIsACertificate() throws IOException {
+        String options = "--set tls=auto --set ssl.client.auth=required --set ssl.truststore.location=";
+
+        assertSameRefusal(data.resolve("own"), options + logs.resolve("none.pem"), 2, "none.pem");
+    }
+
     private String check(Path directory, String options) throws IOException {
         try (BrokerProcess check = launch(directory, "--check " + options)) {
             assertThat(check.awaitEnd()).as(check.err()).isZero();
