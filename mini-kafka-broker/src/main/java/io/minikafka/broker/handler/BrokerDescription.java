@@ -3,6 +3,7 @@ package io.minikafka.broker.handler;
 import io.minikafka.broker.connection.OpenConnections;
 import io.minikafka.broker.metadata.BrokerIdentity;
 import io.minikafka.broker.overload.BudgetWatch;
+import io.minikafka.broker.security.Access;
 import io.minikafka.broker.stats.LiveThreads;
 import io.minikafka.broker.stats.RequestStats;
 import io.minikafka.common.api.DescribeBroker;
@@ -27,7 +28,7 @@ public record BrokerDescription(
         Supplier<List<String>> problems) {
 
     /** Looks at all threads, which is too slow for an event loop. */
-    DescribeBroker.Result now() {
+    DescribeBroker.Result now(Access access) {
         return new DescribeBroker.Result(
                 identity.brokerId(),
                 identity.clusterId(),
@@ -43,6 +44,7 @@ public record BrokerDescription(
                 requests.batchingPauses(),
                 securityProblems.stream()
                         .flatMap(source -> source.get().stream())
+                        .map(problem -> LossWarning.shownTo(access, problem))
                         .toList(),
                 budgets.all().stream().map(BrokerDescription::described).toList(),
                 problems.get());

@@ -20,8 +20,12 @@ public record ClusterHandlers(BrokerIdentity identity, CoordinatorFinder coordin
 
     @Override
     public void addTo(Dispatcher dispatcher) {
-        Handler<DescribeBroker.Request, DescribeBroker.Result> describeBroker = (request, exchange) ->
-                dispatcher.offload().run(exchange, Cost.HIGH, () -> exchange.reply(description.now()));
+        Handler<DescribeBroker.Request, DescribeBroker.Result> describeBroker = (request, exchange) -> dispatcher
+                .offload()
+                .run(
+                        exchange,
+                        Cost.HIGH,
+                        () -> exchange.reply(description.now(exchange.client().access())));
         Handler<RpcDiscover.Request, RpcDiscover.Result> discover = (request, exchange) -> dispatcher
                 .offload()
                 .run(exchange, Cost.HIGH, () -> exchange.reply(new RpcDiscover.Result(OpenRpc.read())));

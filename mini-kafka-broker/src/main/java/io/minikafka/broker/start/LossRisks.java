@@ -1,6 +1,7 @@
 package io.minikafka.broker.start;
 
 import io.minikafka.broker.config.BrokerConfig;
+import io.minikafka.broker.handler.LossWarning;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.PartitionImage;
@@ -46,12 +47,8 @@ record LossRisks(BrokerConfig config, MetadataStore metadata, TopicDefaults defa
             }
         }
         List<SecurityProblem> problems = new ArrayList<>();
-        topics.forEach((cause, names) -> problems.add(new SecurityProblem(
-                "durability",
-                "because of " + cause.line + ", " + cause.event + " can lose acknowledged records of "
-                        + String.join(", ", names),
-                "unless you accept that, " + cause.remedy,
-                true)));
+        topics.forEach((cause, names) -> problems.add(LossWarning.of(
+                "because of " + cause.line + ", " + cause.event, names, "unless you accept that, " + cause.remedy)));
         return problems;
     }
 

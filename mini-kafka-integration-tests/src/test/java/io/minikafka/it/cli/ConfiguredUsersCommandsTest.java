@@ -63,6 +63,23 @@ final class ConfiguredUsersCommandsTest extends CliTestBase {
     }
 
     @Test
+    void doctorNamesOnlyTheTopicsAtRiskThatTheUserMayDescribe() throws IOException {
+        ok(as("ann", "topics create clicks --config flush.policy=os"));
+        ok(as("ann", "topics create merger --config flush.policy=os"));
+        ok(as("ann", "acls add cy describe --cluster"));
+        ok(as("ann", "acls add cy describe-configs --cluster"));
+        assertThat(as("cy", "doctor").out())
+                .contains("records of 2 topics that you may not describe")
+                .doesNotContain("clicks", "merger");
+
+        ok(as("ann", "acls add cy describe clicks"));
+        assertThat(as("cy", "doctor").out())
+                .contains("records of clicks, 1 topic that you may not describe")
+                .doesNotContain("merger");
+        assertThat(as("ann", "doctor").out()).contains("records of clicks, merger");
+    }
+
+    @Test
     void theyAreListedApartFromWhatScriptsRead() throws IOException {
         Ran usual = as("ann", "users list");
 
