@@ -71,7 +71,6 @@ final class TransactionStart {
         this.folder = leaders.folder();
         ProducerIds producerIds = new ProducerIds(leaders.metadata());
         this.owner = context.threads.start("mini-kafka-transactions");
-        context.writeLoops.add(owner);
         this.state = new InternalTopicLogs(
                 registry,
                 leaders.leaders(),

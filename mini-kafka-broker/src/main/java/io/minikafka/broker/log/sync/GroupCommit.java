@@ -148,27 +148,29 @@ final class GroupCommit {
         }
     }
 
+    /** Ends the round before it tells those who wait: a loop then serves their next requests, which must not hold up other rounds. */
     private void runRound(Runnable gather) {
+        List<JournaledLog> written;
         try {
             gather.run();
             Round round = swap();
-            if (!round.logs.isEmpty()) {
-                write(round);
-            }
+            written = round.logs.isEmpty() ? List.of() : write(round);
         } finally {
             startNext();
         }
+        written.forEach(GroupCommit::announce);
     }
 
-    private void write(Round round) {
+    private List<JournaledLog> write(Round round) {
         long startNanos = System.nanoTime();
-        if (journal.write(round)) {
-            routes.synced(round.frame.sizeInBytes(), startNanos, System.nanoTime());
-            writers.synced();
-            round.logs.forEach(GroupCommit::written);
-        } else {
+        if (!journal.write(round)) {
             drop(round);
+            return List.of();
         }
+        routes.synced(round.frame.sizeInBytes(), startNanos, System.nanoTime());
+        writers.synced();
+        round.logs.forEach(JournaledLog::written);
+        return List.copyOf(round.logs.keySet());
     }
 
     private void takeTails() {
@@ -209,9 +211,9 @@ final class GroupCommit {
         }
     }
 
-    private static void written(JournaledLog log, Round.Part part) {
+    private static void announce(JournaledLog log) {
         try {
-            log.written(part);
+            log.announce();
         } catch (RuntimeException | Error e) { // or the other logs of the round would wait for ever
             LOG.error("Whoever waited for a sync of {} has failed", log, e);
         }

@@ -172,6 +172,10 @@ final class JournaledLog {
         segments.journaled(part.endOffset());
     }
 
+    void announce() {
+        segments.announce();
+    }
+
     /** The entries that are not written yet never will be. */
     void dropped() {
         synchronized (lock) {

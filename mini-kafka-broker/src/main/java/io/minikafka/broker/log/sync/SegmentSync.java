@@ -113,6 +113,10 @@ final class SegmentSync {
         assert endOffset >= journaledOffset : "journaled up to " + journaledOffset + " before " + endOffset;
         journaledOffset = endOffset;
         assert invariants();
+    }
+
+    /** Tells the listener of {@link #journaled}. */
+    void announce() {
         listener.run();
     }
 
