@@ -180,11 +180,9 @@ record ProduceHandler(
                 if (element.records.isEmpty()) {
                     return List.of(this);
                 }
-                List<Part> parts = new ArrayList<>();
-                jsonBatches
-                        .build(access, element, request.transaction)
-                        .forEach((to, built) -> parts.add(new Part(element, to, built)));
-                return parts;
+                return jsonBatches.build(access, element, request.transaction).entrySet().stream()
+                        .map(built -> new Part(element, built.getKey(), built.getValue()))
+                        .toList();
             }
 
             @Override
