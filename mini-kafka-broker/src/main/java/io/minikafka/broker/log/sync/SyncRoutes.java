@@ -4,7 +4,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The rule that chooses the route of an append to the disk, from the durations of the journal's fsyncs: the journal or the segment, and
- * the appending loop or the journal's thread. Both choices are leaky buckets.
+ * the appending loop or the journal's thread.
  *
  * <p>Threads: any; one round at a time calls {@link #synced}.
  */
@@ -12,13 +12,14 @@ final class SyncRoutes {
     /** Writing more than this twice takes longer than an fsync of the segment, and delays the small writes of other logs. */
     private static final int MAX_JOURNALED_BYTES = 192 << 10;
 
-    /** What an fsync may take, with 2 ns for each byte, if a loop is to wait for it. The rest of its time is debt. */
-    private static final long FAST_NANOS = 600_000;
+    /** What a quick fsync may take, with 2 ns for each byte. */
+    private static final long QUICK_NANOS = 1_000_000;
 
-    private static final long TOLERATED_DEBT_NANOS = 4_000_000;
+    /** Shorter delays prove little, because on a busy machine the thread waits for a core after its fsync. */
+    private static final long SLOW_NANOS = 20_000_000;
 
-    /** The debt of a disk that has been idle. Over a hundred fast fsyncs pay it off. */
-    private static final long MAX_DEBT_NANOS = 64_000_000;
+    /** A quick fsync earns one point, another costs two, and a slow one or a pause costs all. */
+    private static final int CREDIT_FOR_LOOPS = 100;
 
     /** For so long, an fsync tells something about the disk. */
     private static final long MEMORY_NANOS = 2_000_000_000;
@@ -32,30 +33,25 @@ final class SyncRoutes {
     /** On a slow disk, a checkpoint finds no more than this in a segment. Everybody waits while the disk writes it. */
     private static final int MAX_UNSYNCED_BYTES = 2 << 20;
 
-    private volatile long debtNanos;
-    private volatile long lastSyncNanos;
+    private volatile int credit;
     private volatile long lastQuickSyncNanos;
     private final AtomicLong drainedNanos; // when the appends so far would end at the rate of a flood
 
     SyncRoutes(long nowNanos) {
-        lastSyncNanos = nowNanos - MEMORY_NANOS;
-        lastQuickSyncNanos = lastSyncNanos;
+        lastQuickSyncNanos = nowNanos - MEMORY_NANOS;
         drainedNanos = new AtomicLong(nowNanos);
     }
 
     void synced(int bytes, long startNanos, long endNanos) {
-        long lateNanos = endNanos - startNanos - FAST_NANOS - 2L * bytes;
-        long before = startNanos - lastSyncNanos < MEMORY_NANOS ? debtNanos : MAX_DEBT_NANOS;
-        debtNanos = Math.clamp(before + lateNanos, 0, MAX_DEBT_NANOS);
-        lastSyncNanos = endNanos;
-        lastQuickSyncNanos = lateNanos < FAST_NANOS ? endNanos : lastQuickSyncNanos;
+        long nanos = endNanos - startNanos;
+        boolean isQuick = nanos < QUICK_NANOS + 2L * bytes;
+        credit = nanos >= SLOW_NANOS || isSlow(startNanos) ? 0 : Math.clamp(credit + (isQuick ? 1L : -2L), 0, 2 * CREDIT_FOR_LOOPS);
+        lastQuickSyncNanos = isQuick ? endNanos : lastQuickSyncNanos;
     }
 
     /** Whether a loop should sync a frame of this size itself. */
     boolean usesLoop(int bytes, long nowNanos) {
-        return bytes <= MAX_JOURNALED_BYTES
-                && debtNanos < TOLERATED_DEBT_NANOS
-                && nowNanos - lastSyncNanos < MEMORY_NANOS;
+        return bytes <= MAX_JOURNALED_BYTES && credit >= CREDIT_FOR_LOOPS && !isSlow(nowNanos);
     }
 
     void appended(int bytes, long nowNanos) {

@@ -30,11 +30,23 @@ final class SyncRoutesTest {
     void oneSlowSyncHandsTheJournalBackToItsThread() {
         sync(1000, FAST_MICROS);
 
-        sync(1, 10_000);
+        sync(1, 20_000);
         assertThat(usesLoop()).isFalse();
 
-        sync(20, FAST_MICROS);
+        sync(100, FAST_MICROS);
         assertThat(usesLoop()).isTrue();
+    }
+
+    @Test
+    void waitingForACoreNowAndThenDoesNotMakeTheDiskSlow() {
+        for (int i = 0; i < 100; i++) {
+            sync(4, FAST_MICROS);
+            sync(1, 5000);
+        }
+        assertThat(usesLoop()).isTrue();
+
+        sync(60, CLOUD_MICROS);
+        assertThat(usesLoop()).isFalse();
     }
 
     @Test
