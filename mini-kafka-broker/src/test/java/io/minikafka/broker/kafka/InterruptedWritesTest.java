@@ -333,7 +333,7 @@ final class InterruptedWritesTest {
                 response.skipBytes(Long.BYTES); // the time of the append
             }
         }
-        return elements;
+        return List.copyOf(elements);
     }
 
     /** Lets each transaction begin after a wait, and has the responses wait for a sync. */

@@ -186,7 +186,7 @@ final class Caller {
             return KafkaFrames.response(call, frame);
         }
         try {
-            JsonNode response = RawClient.JSON.readTree(frame.array(), Integer.BYTES, frame.getInt());
+            JsonNode response = RawClient.JSON.readTree(frame.array(), frame.arrayOffset() + Integer.BYTES, frame.getInt());
             return response.has("result") ? response.get("result") : response;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
