@@ -88,7 +88,7 @@ public final class GroupCoordinator {
                 "group coordinator",
                 offsetsTopic,
                 log -> new GroupShard(
-                        new GroupContext(config, log, logEnds, clock, owner, memory, memberIds),
+                        new GroupContext(config, log, logEnds, clock, owner, memory, memberIds, clock.epochMillis()),
                         kinds,
                         () -> topics,
                         idle),

@@ -1,5 +1,6 @@
 package io.minikafka.broker.group;
 
+import io.minikafka.broker.group.offsets.GroupOffsets;
 import io.minikafka.broker.group.members.Members;
 import io.minikafka.broker.group.model.CommittedOffset;
 import io.minikafka.broker.group.model.GroupDescription;
@@ -157,7 +158,8 @@ public final class GroupView {
             CommittedOffset commit = group.offsets().of(partition).orElseThrow();
             long timeMs = commit.commitTimeMs();
             if (timeMs > emptySinceMs) {
-                commitTimesMs.put(partition, timeMs > group.journal().movedMs ? timeMs : 0);
+                long lastMs = GroupOffsets.lastRepetitionMs(timeMs, group.context().loadedMs());
+                commitTimesMs.put(partition, timeMs > group.journal().movedMs ? lastMs : 0);
             }
             String topic = partition.topic();
             boolean isEmpty = members.size() == 0;

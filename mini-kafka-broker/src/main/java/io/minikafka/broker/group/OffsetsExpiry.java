@@ -36,7 +36,6 @@ final class OffsetsExpiry {
     private final Consumer<Group> onChange;
     private final CoordinatorClock clock;
     private final long intervalNanos;
-    private final long loadedMs;
     private final SortedMap<String, Group> groups;
     private final DeadlineTimer alarm;
     private final IdleGroups idle;
@@ -49,7 +48,6 @@ final class OffsetsExpiry {
         this.clock = context.clock().ofBroker();
         this.intervalNanos = TimeUnit.MILLISECONDS.toNanos(
                 context.config().expiry().checkInterval().toMillis());
-        this.loadedMs = context.clock().epochMillis();
         this.groups = groups;
         this.alarm = new DeadlineTimer(clock);
     }
@@ -132,7 +130,7 @@ final class OffsetsExpiry {
     }
 
     void addIdle(List<IdleGroups.Idle> found) {
-        long lastMs = GroupOffsets.withRepetitions(context.idleUpToMs(), loadedMs);
+        long lastMs = GroupOffsets.withRepetitions(context.idleUpToMs(), context.loadedMs());
         for (Group group : groups.values()) {
             if (mayEnd(group) && group.offsets().size() > 0 && ListedGroups.lastUsedMs(group) <= lastMs) {
                 found.add(new IdleGroups.Idle(this, group, ListedGroups.lastUsedMs(group)));
@@ -172,7 +170,7 @@ final class OffsetsExpiry {
         }
         // A commit from before the group became empty was not repeated after that, or it would have been written again.
         long upToMs = Math.max(
-                GroupOffsets.withRepetitions(lastMs, loadedMs),
+                GroupOffsets.withRepetitions(lastMs, context.loadedMs()),
                 group.journal().metadata().emptySinceMs());
         List<TopicPartition> expired = offsets.committedBy(
                 upToMs, mayEnd ? topic -> true : group.members().leftTopics(), STEP);

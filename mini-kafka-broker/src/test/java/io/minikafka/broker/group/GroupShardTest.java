@@ -40,7 +40,8 @@ final class GroupShardTest {
                 new CoordinatorClock(harness.clock, harness.clock, ImmediateEventExecutor.INSTANCE),
                 ImmediateEventExecutor.INSTANCE,
                 memory,
-                () -> "made-up");
+                () -> "made-up",
+                0);
         return new GroupShard(context, List.of(), () -> topics, new IdleGroups(() -> topics, LeaderLag.NONE));
     }
 

@@ -82,6 +82,11 @@ public final class GroupOffsets {
         return upToMs >= loadedMs ? upToMs : upToMs - Math.floorMod(upToMs, PERIOD_MS) - 1;
     }
 
+    /** The latest time at which a commit may have been repeated. */
+    public static long lastRepetitionMs(long commitMs, long loadedMs) {
+        return Math.clamp(loadedMs, commitMs, commitMs + PERIOD_MS);
+    }
+
     /** See {@code GroupMemory.Account.usedBy}. */
     public void usedBy(String host) {
         memory.usedBy(host);

@@ -17,6 +17,7 @@ import java.util.function.Supplier;
  * @param owner the only thread that touches groups
  * @param memory of all shards together
  * @param memberIds unique ids for members that have none
+ * @param loadedMs when the shard was loaded
  */
 public record GroupContext(
         GroupConfig config,
@@ -25,7 +26,8 @@ public record GroupContext(
         CoordinatorClock clock,
         EventExecutor owner,
         GroupMemory memory,
-        Supplier<String> memberIds) {
+        Supplier<String> memberIds,
+        long loadedMs) {
     /** After so long without members and commits, a group counts as idle. */
     public static final long IDLE_MS = TimeUnit.DAYS.toMillis(7);
 
