@@ -58,7 +58,7 @@ enum DiskLoad {
     /** What comes before the measurement. */
     void prepare(SlowDiskStand on) throws IOException {
         if (writtenPerSecond() > 0) {
-            on.call(on.loaders.get(0), "createTopic", name(), Map.of("partitions", 1, "configs", Map.of()));
+            on.call(on.loaders.get(0), "createTopic", name(), Map.of("partitions", 6, "configs", Map.of()));
         } else if (this == COPY) {
             on.brokers.get(on.brokers.size() - 1).close();
             empty(on.disks.get(on.disks.size() - 1).volume(), on.stand.ours());

@@ -19,7 +19,7 @@ final class BulkTask {
         long gapNanos = VALUE_BYTES * 1000L / parameters.number("megabytesPerSecond");
         Values values = Values.of(Integer.toString(VALUE_BYTES));
         Acknowledged acknowledged = new Acknowledged();
-        Map<String, Object> settings = KafkaClients.settings(parameters.address(), Map.of("batch.size", "262144"));
+        Map<String, Object> settings = KafkaClients.settings(parameters.address(), Map.of("batch.size", "131072"));
         long startNanos = System.nanoTime();
         try (KafkaProducer<Long, byte[]> producer =
                 new KafkaProducer<>(settings, new LongSerializer(), new ByteArraySerializer())) {
