@@ -215,7 +215,10 @@ public final class PartitionWrites implements WriteOrder.Writes {
      */
     private BatchWriter.Written append(Element part, Partition partition) throws SlowWriteException {
         PartitionLog log = partition.log();
-        Optional<CompletableFuture<?>> pause = log.appends.pause(client.loop());
+        // A producer that waits for each sync is paced by that. Further pauses would only leave the disk idle.
+        Optional<CompletableFuture<?>> pause = acks != 0 && log.config().flush().syncsEachCommit()
+                ? Optional.empty()
+                : log.appends.pause(client.loop());
         if (pause.isPresent() && !hasPaused) { // once, or other producers could always come first
             hasPaused = true;
             throw SlowWriteException.forDisk(pause.get());
