@@ -12,6 +12,9 @@ final class SyncRoutes {
     /** Writing more than this twice takes longer than an fsync of the segment, and delays the small writes of other logs. */
     private static final int MAX_JOURNALED_BYTES = 192 << 10;
 
+    /** A larger frame comes from a stream, which is faster if the loop appends its next batches during the fsync. */
+    private static final int MAX_BYTES_ON_LOOP = 12 << 10;
+
     /** What a quick fsync may take, with 2 ns for each byte. */
     private static final long QUICK_NANOS = 1_000_000;
 
@@ -51,7 +54,7 @@ final class SyncRoutes {
 
     /** Whether a loop should sync a frame of this size itself. */
     boolean usesLoop(int bytes, long nowNanos) {
-        return bytes <= MAX_JOURNALED_BYTES && credit >= CREDIT_FOR_LOOPS && !isSlow(nowNanos);
+        return bytes <= MAX_BYTES_ON_LOOP && credit >= CREDIT_FOR_LOOPS && !isSlow(nowNanos);
     }
 
     void appended(int bytes, long nowNanos) {

@@ -18,7 +18,7 @@ final class SyncRoutesTest {
 
         sync(100, FAST_MICROS);
         assertThat(usesLoop()).isTrue();
-        assertThat(routes.usesLoop(1 << 20, nowNanos)).isFalse();
+        assertThat(routes.usesLoop(16 << 10, nowNanos)).isFalse();
 
         nowNanos += 3_000_000_000L;
         assertThat(usesLoop()).isFalse();
