@@ -72,7 +72,8 @@ final class Caller {
 
     /** Tries one broker after the other until there is no retriable error, and returns at the moment of that response. */
     JsonNode call(Call call) {
-        int first = scheduler.random().nextInt(brokers.size());
+        int drawn = scheduler.random().nextInt(brokers.size());
+        int first = call.params().contains("untilDisconnect") ? 0 : drawn; // its locks belong to one connection
         for (int attempt = 0; ; attempt++) {
             JsonNode response = ask(connect(call, brokers.get((first + attempt) % brokers.size())), call);
             List<ErrorCode> errors = errorsIn(response);
@@ -186,7 +187,8 @@ final class Caller {
             return KafkaFrames.response(call, frame);
         }
         try {
-            JsonNode response = RawClient.JSON.readTree(frame.array(), frame.arrayOffset() + Integer.BYTES, frame.getInt());
+            JsonNode response =
+                    RawClient.JSON.readTree(frame.array(), frame.arrayOffset() + Integer.BYTES, frame.getInt());
             return response.has("result") ? response.get("result") : response;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

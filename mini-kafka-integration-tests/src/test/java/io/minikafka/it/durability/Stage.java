@@ -24,12 +24,15 @@ final class Stage {
     private final SimulatedProcess outside;
     private final Change change;
     private final int partitions;
+    private final boolean needsOneLeader; // a broker does not forward Kafka's requests
 
     /** @param partitions of each topic, and of each request that names some */
     Stage(Simulation simulation, SimulatedProcess outside, Change change, int partitions, Map<String, String> more) {
         this.outside = outside;
         this.change = change;
         this.partitions = partitions;
+        this.needsOneLeader =
+                simulation.brokers() > 1 && partitions > 1 && change.request().isKafka();
         this.bucket = simulation
                 .folder()
                 .resolve("bucket-" + outside.scheduler().random().nextLong());
@@ -69,7 +72,7 @@ final class Stage {
     void prepare() {
         machines.start();
         outside.scheduler().sleep(CALM_MS);
-        String replicas = change.needs() == Needs.CLUSTER
+        String replicas = change.needs() == Needs.CLUSTER || needsOneLeader
                 ? "replicas:[" + String.join(",", Collections.nCopies(partitions, "{brokers:[1,2,3]}")) + "]"
                 : "partitions:" + partitions;
         call(rpc("createTopics", "{topics:[{name:'orders'," + replicas + "}]}"));
