@@ -274,7 +274,7 @@ public final class DataFolder implements AutoCloseable {
         if (format() < format) {
             change(before -> before.withFormat(format));
             LOG.info(
-                    "Data folder {} has format version {} from now on, because of {}; older versions refuse it",
+                    "Data folder {} has format version {} from now on, because of {}; releases without that version refuse it",
                     path,
                     format,
                     reason);

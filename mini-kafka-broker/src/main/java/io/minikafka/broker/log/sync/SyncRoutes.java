@@ -48,7 +48,9 @@ final class SyncRoutes {
     void synced(int bytes, long startNanos, long endNanos) {
         long nanos = endNanos - startNanos;
         boolean isQuick = nanos < QUICK_NANOS + 2L * bytes;
-        credit = nanos >= SLOW_NANOS || isSlow(startNanos) ? 0 : Math.clamp(credit + (isQuick ? 1L : -2L), 0, 2 * CREDIT_FOR_LOOPS);
+        credit = nanos >= SLOW_NANOS || isSlow(startNanos)
+                ? 0
+                : Math.clamp(credit + (isQuick ? 1L : -2L), 0, 2 * CREDIT_FOR_LOOPS);
         lastQuickSyncNanos = isQuick ? endNanos : lastQuickSyncNanos;
     }
 
