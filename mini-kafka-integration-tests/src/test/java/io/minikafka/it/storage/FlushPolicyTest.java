@@ -5,11 +5,17 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.broker.disk.FaultyDisk;
+import io.minikafka.broker.log.PartitionLog;
+import io.minikafka.broker.log.TestLogs;
+import io.minikafka.common.TopicPartition;
 import io.minikafka.doubles.RawClient;
 import io.minikafka.it.BrokerTestBase;
+import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -96,6 +102,27 @@ final class FlushPolicyTest extends BrokerTestBase {
         // Nobody waits for the third, which may be left to a sync of its own.
         await().untilAsserted(() ->
                 assertThat(values(fetchJson(client, "orders", 0, 0))).containsExactly("a", "b", "c"));
+    }
+
+    @Test
+    void aFloodIsPacedOnlyIfItsProducerDoesNotWaitForEachSync() throws IOException {
+        startWithTopic(COMMIT);
+        List<PartitionLog> logs = Stream.of(0, 1)
+                .map(number -> broker().state()
+                        .registry()
+                        .replica(new TopicPartition("orders", number))
+                        .orElseThrow()
+                        .log())
+                .toList();
+        logs.forEach(TestLogs::presumeFlood);
+
+        answered(sendProduce(0, "orders", 0, "a"));
+        produce("orders", 1, "b");
+
+        assertThat(logs.get(0).appends.pause(GlobalEventExecutor.INSTANCE)).isEmpty();
+        assertThat(logs.get(1).appends.pause(GlobalEventExecutor.INSTANCE))
+                .as("the step that is still due")
+                .isPresent();
     }
 
     @Test
