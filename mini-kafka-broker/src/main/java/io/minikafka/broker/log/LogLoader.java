@@ -61,6 +61,7 @@ final class LogLoader {
     private long newestSnapshot;
     private boolean isAfterCrash;
     private boolean isAfterPowerCut; // in a log that acknowledges only what is synced
+    private boolean maySnapshotBeAhead; // without a loss, because it is written before the batches are synced
     private Optional<Damage> unconfirmed = Optional.empty();
 
     LogLoader(TopicPartition partition, FolderListing listing, LogConfig config, LogContext context) {
@@ -80,10 +81,10 @@ final class LogLoader {
             Set<Path> found = checkpoints.failure().isPresent() ? Set.of() : listing.paths();
             OpenedLog opened = load(lastStop, checkpoints);
             boolean isNew = found.isEmpty() || found.equals(Set.of(folder.resolve(PartitionMetadata.FILE)));
-            boolean isAsSynced = (lastStop == LastStop.CLEAN || lastStop == LastStop.REPLAYED)
+            boolean isAsSynced = (lastStop == LastStop.CLEAN || lastStop.isReplayed())
                     && config.flush().syncsCommits()
                     && hasSameFiles(found);
-            boolean isReplayed = isAsSynced && lastStop == LastStop.REPLAYED;
+            boolean isReplayed = isAsSynced && lastStop.isReplayed();
             LogDurability.Opened onDisk = new LogDurability.Opened(
                     partition,
                     folder,
@@ -123,6 +124,9 @@ final class LogLoader {
         }
         isAfterCrash = lastStop != LastStop.CLEAN;
         isAfterPowerCut = lastStop == LastStop.POWER_CUT && config.flush().syncsEachCommit();
+        maySnapshotBeAhead = isAfterPowerCut
+                || (lastStop == LastStop.REPLAYED_AFTER_POWER_CUT
+                        && config.flush().syncsEachCommit());
         if (listing.paths().isEmpty()) {
             files.createFolders(folder);
         }
@@ -172,7 +176,7 @@ final class LogLoader {
     /** A snapshot may show a loss that the recovery point does not. A follower has such snapshots after each truncation. */
     private void reportLostEnd(OpenedLog found, LogCheckpoints checkpoints) {
         if (found.endOffset() < newestSnapshot
-                && !isAfterPowerCut
+                && !maySnapshotBeAhead
                 && found.losses().isEmpty()
                 && !checkpoints.replicated()
                 && found.outOfService().isEmpty()) {

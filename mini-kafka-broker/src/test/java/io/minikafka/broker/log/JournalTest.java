@@ -300,6 +300,21 @@ final class JournalTest {
     }
 
     @Test
+    void aSnapshotThatAPowerCutHasLeftAheadOfAReplayedLogIsNoLoss() throws IOException {
+        logs.filled().manager.checkpoint();
+        logs.write();
+        logs.loseUnsyncedWrites();
+        logs.power.replace(logs.data().resolve(A.toString()).resolve("00000000000000000006.snapshot"), new byte[0]);
+
+        try (CapturedLog log = new CapturedLog()) {
+            logs.open();
+
+            assertThat(log.warnings()).noneMatch(line -> line.contains("had been written"));
+        }
+        logs.assertNothingLost();
+    }
+
+    @Test
     void aRoundReadsNoSegment() {
         logs.filled().append(A, 10);
         logs.append(B, 10);

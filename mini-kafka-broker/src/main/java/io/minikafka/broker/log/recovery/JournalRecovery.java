@@ -102,9 +102,10 @@ public final class JournalRecovery {
         }
     }
 
-    /** For a log that is opened after a crash. Only the first call can return {@link LastStop#REPLAYED}. */
+    /** For a log that is opened after a crash. Only the first call can say that it {@linkplain LastStop#isReplayed is replayed}. */
     public LastStop afterCrash(TopicPartition partition, LastStop otherwise) {
-        return synced.remove(partition) ? LastStop.REPLAYED : otherwise;
+        LastStop replayed = otherwise == LastStop.POWER_CUT ? LastStop.REPLAYED_AFTER_POWER_CUT : LastStop.REPLAYED;
+        return synced.remove(partition) ? replayed : otherwise;
     }
 
     /** Adds what the entries of a log prove to its checkpoint. Only the first call does. */
