@@ -1,6 +1,5 @@
 package io.minikafka.broker.group;
 
-import io.minikafka.broker.group.offsets.GroupOffsets;
 import io.minikafka.broker.group.members.Members;
 import io.minikafka.broker.group.model.CommittedOffset;
 import io.minikafka.broker.group.model.GroupDescription;
@@ -10,6 +9,7 @@ import io.minikafka.broker.group.model.GroupTopic;
 import io.minikafka.broker.group.model.GroupTopics;
 import io.minikafka.broker.group.model.GroupType;
 import io.minikafka.broker.group.model.LogEnds;
+import io.minikafka.broker.group.offsets.GroupOffsets;
 import io.minikafka.broker.group.store.Rebalance;
 import io.minikafka.broker.group.verdict.Departure;
 import io.minikafka.broker.group.verdict.GroupActivity;
@@ -158,7 +158,8 @@ public final class GroupView {
             CommittedOffset commit = group.offsets().of(partition).orElseThrow();
             long timeMs = commit.commitTimeMs();
             if (timeMs > emptySinceMs) {
-                long lastMs = GroupOffsets.lastRepetitionMs(timeMs, group.context().loadedMs());
+                long lastMs =
+                        GroupOffsets.lastRepetitionMs(timeMs, group.context().loadedMs());
                 commitTimesMs.put(partition, timeMs > group.journal().movedMs ? lastMs : 0);
             }
             String topic = partition.topic();
