@@ -6,7 +6,6 @@ import io.minikafka.broker.storage.FolderListing;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Collection;
 import java.util.List;
 import org.slf4j.Logger;
@@ -45,7 +44,7 @@ final class EpochsFile {
                 throw new NoSuchFileException(checksum.toString(), null, "its checksum is wrong");
             }
             try {
-                create(files, checksum);
+                files.createIfMissing(checksum);
             } catch (IOException e) {
                 LOG.debug("{} could not be created, the next start tries again", checksum, e);
             }
@@ -57,7 +56,7 @@ final class EpochsFile {
     static void write(FileSystem files, Path folder, byte[] content) throws IOException {
         Path checksum = checksumOf(folder, content);
         Collection<Path> before = files.list(folder);
-        create(files, checksum);
+        files.createIfMissing(checksum);
         files.replace(folder.resolve(LeaderEpochs.FILE), content);
         for (Path file : before) {
             if (isChecksum(file) && !file.equals(checksum)) {
@@ -68,10 +67,5 @@ final class EpochsFile {
 
     private static Path checksumOf(Path folder, byte[] content) {
         return folder.resolve(PREFIX + CheckpointText.checksum(content) + SUFFIX);
-    }
-
-    private static void create(FileSystem files, Path checksum) throws IOException {
-        files.open(checksum, StandardOpenOption.CREATE, StandardOpenOption.WRITE)
-                .close();
     }
 }

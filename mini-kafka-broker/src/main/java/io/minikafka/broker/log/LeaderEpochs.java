@@ -36,10 +36,7 @@ final class LeaderEpochs {
         List<Entry> stored = new ArrayList<>();
         if (listing.has(FILE)) {
             for (String line : EpochsFile.read(files, listing)) {
-                String[] fields = line.split(" ", -1);
-                if (fields.length != 2) {
-                    throw new IOException("two numbers expected, not \"" + line + "\"");
-                }
+                String[] fields = CheckpointText.fields(line, 2, "two numbers");
                 stored.add(new Entry(Integer.parseInt(fields[0]), Long.parseLong(fields[1])));
             }
         }

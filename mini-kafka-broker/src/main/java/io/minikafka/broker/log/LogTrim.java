@@ -141,10 +141,7 @@ final class LogTrim {
     private long surplusBefore(RetentionConfig config) throws IOException {
         LogView view = log.view();
         int bytes = view.bytesOf(0);
-        long surplus = -config.retentionBytes();
-        for (int i = 0; i < view.segmentCount(); i++) {
-            surplus += view.bytesOf(i);
-        }
+        long surplus = view.sizeInBytes() - config.retentionBytes();
         if (config.retentionBytes() < 0 || surplus <= 0 || !log.config().isOversized(bytes)) {
             return view.logStartOffset();
         }

@@ -473,19 +473,15 @@ final class LogWriter {
 
     /** Refuses all further writes. Returns the last view, whose segments stay open until {@link #close}. */
     LogView stop() {
-        appendLock.lock();
-        try {
+        return askLocked(() -> {
             closed = true;
             return view;
-        } finally {
-            appendLock.unlock();
-        }
+        });
     }
 
     /** Releases all segments. Nothing is flushed. */
     void close() {
-        appendLock.lock();
-        try {
+        locked(() -> {
             closed = true;
             if (!released) {
                 released = true;
@@ -494,8 +490,6 @@ final class LogWriter {
                 }
                 producers.states().close();
             }
-        } finally {
-            appendLock.unlock();
-        }
+        });
     }
 }

@@ -209,12 +209,7 @@ public final class PartitionLog implements AutoCloseable {
 
     /** The size of all segments, without indexes. */
     public long sizeInBytes() {
-        LogView now = view();
-        long bytes = 0;
-        for (int i = 0; i < now.segmentCount(); i++) {
-            bytes += now.bytesOf(i);
-        }
-        return bytes;
+        return view().sizeInBytes();
     }
 
     /**

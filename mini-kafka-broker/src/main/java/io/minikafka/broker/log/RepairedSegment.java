@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.concurrent.CompletableFuture;
@@ -86,8 +85,7 @@ public final class RepairedSegment implements AutoCloseable {
     }
 
     private void create() throws IOException {
-        channel = files.open(
-                file, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE);
+        channel = files.overwrite(file);
     }
 
     /** Syncs the file. If compaction has removed the last batch before {@code upTo}, an empty one shows that nothing is missing. */

@@ -27,10 +27,7 @@ final class Retention {
      */
     long deletableUpTo(RetentionConfig config, LogView view, long activeTimestamp, long nowMs, long highWatermark)
             throws IOException {
-        long bytes = 0;
-        for (int i = 0; i < view.segmentCount(); i++) {
-            bytes += view.bytesOf(i);
-        }
+        long bytes = view.sizeInBytes();
         long upTo = view.logStartOffset();
         for (int i = 0; i < view.segmentCount(); i++) {
             bytes -= view.bytesOf(i);

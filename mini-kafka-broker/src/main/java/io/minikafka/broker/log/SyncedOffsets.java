@@ -62,10 +62,7 @@ final class SyncedOffsets {
     }
 
     private static void apply(String line, Map<TopicPartition, FlushProgress> all) throws IOException {
-        String[] fields = line.split(" ", -1);
-        if (fields.length != 4) {
-            throw new IOException("a topic and three numbers expected, not \"" + line + "\"");
-        }
+        String[] fields = CheckpointText.fields(line, 4, "a topic and three numbers");
         TopicPartition partition = new TopicPartition(fields[0], Integer.parseInt(fields[1]));
         FlushProgress entry = new FlushProgress(Long.parseLong(fields[2]), Long.parseLong(fields[3]));
         FlushProgress known = all.get(partition);

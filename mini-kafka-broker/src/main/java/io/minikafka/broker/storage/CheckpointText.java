@@ -35,6 +35,15 @@ public final class CheckpointText {
         return all.subList(2, all.size());
     }
 
+    /** Splits a row into {@code count} fields. {@code expected} describes them in the message of a failure. */
+    public static String[] fields(String row, int count, String expected) throws IOException {
+        String[] fields = row.split(" ", -1);
+        if (fields.length != count) {
+            throw new IOException(expected + " expected, not \"" + row + "\"");
+        }
+        return fields;
+    }
+
     /** The CRC-32C of a text. */
     public static long checksum(byte[] content) {
         CRC32C crc = new CRC32C();

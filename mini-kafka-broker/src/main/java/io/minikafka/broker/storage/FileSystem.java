@@ -146,11 +146,20 @@ public interface FileSystem {
         change.run();
     }
 
+    /** Creates an empty file, unless there is one of this name. Its name is not synced. */
+    default void createIfMissing(Path file) throws IOException {
+        open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE).close();
+    }
+
+    /** Opens a file for writing. It is created or emptied. */
+    default FileChannel overwrite(Path file) throws IOException {
+        return open(file, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE);
+    }
+
     /** Replaces a small file atomically: a crash or a failure leaves the old content or the new one. */
     default void replace(Path target, byte[] content) throws IOException {
         Path temporary = target.resolveSibling(target.getFileName() + ".tmp");
-        try (FileChannel channel = open(
-                temporary, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
+        try (FileChannel channel = overwrite(temporary)) {
             writeFully(channel, ByteBuffer.wrap(content), 0);
             channel.force(true);
         }

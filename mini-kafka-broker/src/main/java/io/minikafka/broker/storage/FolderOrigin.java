@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.List;
@@ -80,8 +79,7 @@ public record FolderOrigin(long sinceMs, boolean mayLackWrites) {
         Path mark = folder.resolve(MARK);
         try {
             files.delete(mark);
-            files.open(mark, StandardOpenOption.CREATE, StandardOpenOption.WRITE)
-                    .close();
+            files.createIfMissing(mark);
             String line = String.join(
                     " ", changed(mark).toString(), Long.toString(sinceMs), mayLackWrites ? "incomplete\n" : "whole\n");
             files.replace(folder.resolve(FILE), line.getBytes(StandardCharsets.UTF_8));

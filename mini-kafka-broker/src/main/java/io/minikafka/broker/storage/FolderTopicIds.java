@@ -28,10 +28,7 @@ public final class FolderTopicIds {
             Map<TopicPartition, String> ids = new TreeMap<>();
             for (String line :
                     CheckpointText.lines(folder.files().read(folder.path().resolve(FILE)))) {
-                String[] fields = line.split(" ", -1);
-                if (fields.length != 3) {
-                    throw new IOException("a topic, a partition and a topic id expected, not \"" + line + "\"");
-                }
+                String[] fields = CheckpointText.fields(line, 3, "a topic, a partition and a topic id");
                 ids.put(new TopicPartition(fields[0], Integer.parseInt(fields[1])), fields[2]);
             }
             return Collections.unmodifiableMap(ids);

@@ -3,7 +3,6 @@ package io.minikafka.broker.storage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -73,8 +72,7 @@ final class Generation {
         change(() -> {
             if (mark == null) {
                 Path created = folder.resolve(PREFIX + "copy.0");
-                files.open(created, StandardOpenOption.CREATE, StandardOpenOption.WRITE)
-                        .close();
+                files.createIfMissing(created);
                 mark = created;
             }
             rename(isInPlace ? prefixOf(mark) : PREFIX + "copy.");

@@ -6,7 +6,6 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -59,11 +58,7 @@ public final class PartitionMetadata {
 
     /** The same without fsync, for a folder that {@link FolderTopicIds} has. */
     public static void write(FileSystem files, Path folder, String topicId) throws IOException {
-        try (FileChannel channel = files.open(
-                folder.resolve(FILE),
-                StandardOpenOption.CREATE,
-                StandardOpenOption.TRUNCATE_EXISTING,
-                StandardOpenOption.WRITE)) {
+        try (FileChannel channel = files.overwrite(folder.resolve(FILE))) {
             FileSystem.writeFully(channel, ByteBuffer.wrap(content(topicId)), 0);
         }
     }

@@ -114,8 +114,7 @@ public record BrokerChanges(
     }
 
     private boolean exists(String name) {
-        return settings.keys().stream().anyMatch(key -> key.name().equals(name))
-                || KafkaTable.broker().find(name).isPresent();
+        return settings.key(name).isPresent() || KafkaTable.broker().find(name).isPresent();
     }
 
     /** Returns the command if the new defaults fit each other, and the configs that topics have. */

@@ -92,13 +92,9 @@ public final class Compaction implements AutoCloseable {
                     searchKeys();
                 }
             }
-        } catch (UncleanableException e) {
-            if (!requestRepair()) {
-                throw e;
-            }
-            ended = true;
         } catch (IOException e) {
-            if (!source.hasFailed() || !requestRepair()) {
+            boolean mayBeDamage = e instanceof UncleanableException || source.hasFailed();
+            if (!mayBeDamage || !requestRepair()) {
                 throw e;
             }
             ended = true;
@@ -168,7 +164,7 @@ public final class Compaction implements AutoCloseable {
             }
             return;
         }
-        Optional<RecordBatch> batch = source.isOpen() ? source.next() : Optional.empty();
+        Optional<RecordBatch> batch = source.next();
         if (batch.isEmpty()) {
             source.close();
         } else if (!transactions.isAborted(batch.get())

@@ -5,10 +5,8 @@ import io.minikafka.broker.storage.FileSystem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,9 +62,7 @@ record LossFile(FileSystem files, Path path) {
 
     private static String rowOf(Loss loss) {
         String fields = loss.kind() + " " + loss.firstOffset() + " " + loss.endOffset() + " " + loss.timeMs();
-        CRC32C crc = new CRC32C();
-        crc.update(fields.getBytes(StandardCharsets.US_ASCII));
-        return fields + " " + crc.getValue();
+        return fields + " " + CheckpointText.checksum(fields.getBytes(StandardCharsets.US_ASCII));
     }
 
     /**
@@ -82,8 +78,7 @@ record LossFile(FileSystem files, Path path) {
         } catch (IOException e) {
             LOG.debug("{} cannot take the details of a loss", path, e);
             files.delete(path.resolveSibling(path.getFileName() + ".tmp"));
-            files.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE)
-                    .close();
+            files.createIfMissing(path);
             files.syncFolder(path.getParent());
             return false;
         }

@@ -166,11 +166,7 @@ public final class ProducerSnapshots {
     }
 
     private void writeFile(Taken snapshot) throws IOException {
-        try (FileChannel channel = files.open(
-                path(snapshot.offset()),
-                StandardOpenOption.CREATE,
-                StandardOpenOption.TRUNCATE_EXISTING,
-                StandardOpenOption.WRITE)) {
+        try (FileChannel channel = files.overwrite(path(snapshot.offset()))) {
             FileSystem.writeFully(channel, ByteBuffer.wrap(snapshot.content()), 0);
             if (snapshot.durable()) {
                 channel.force(true);

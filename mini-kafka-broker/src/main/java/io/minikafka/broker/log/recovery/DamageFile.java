@@ -22,10 +22,7 @@ final class DamageFile {
         List<Damage> all = new ArrayList<>();
         try {
             for (String line : CheckpointText.lines(files.read(folder.resolve(FILE)))) {
-                String[] fields = line.split(" ", -1);
-                if (fields.length != 4) {
-                    throw new IOException("four fields expected, not \"" + line + "\"");
-                }
+                String[] fields = CheckpointText.fields(line, 4, "four fields");
                 all.add(new Damage(
                         Long.parseLong(fields[0]),
                         Long.parseLong(fields[1]),

@@ -28,10 +28,7 @@ final class DismissedGaps {
         try {
             List<Range> loaded = new ArrayList<>();
             for (String line : CheckpointText.lines(files.read(folder.resolve(FILE)))) {
-                String[] fields = line.split(" ", -1);
-                if (fields.length != 2) {
-                    throw new IOException("two offsets expected, not \"" + line + "\"");
-                }
+                String[] fields = CheckpointText.fields(line, 2, "two offsets");
                 loaded.add(new Range(Long.parseLong(fields[0]), Long.parseLong(fields[1])));
             }
             ranges = List.copyOf(loaded);

@@ -26,9 +26,6 @@ import java.util.TreeSet;
  * <p>Threads: one, before the log is opened.
  */
 final class LeftoverSegments {
-    private static final List<String> SUFFIXES =
-            List.of(SegmentFiles.INDEX, SegmentFiles.TIME_INDEX, SegmentFiles.TRANSACTION_INDEX, SegmentFiles.LOG);
-
     private final DataFolder data;
     private final FileSystem files;
     private final Path folder;
@@ -119,7 +116,7 @@ final class LeftoverSegments {
     /** Empties {@code bases}. */
     private void setAside(Set<Long> bases, String reason) throws IOException {
         List<Path> found = new ArrayList<>();
-        bases.forEach(base -> SUFFIXES.stream()
+        bases.forEach(base -> SegmentFiles.SUFFIXES.stream()
                 .map(suffix -> SegmentFiles.path(folder, base, suffix))
                 .filter(files::exists)
                 .forEach(found::add));

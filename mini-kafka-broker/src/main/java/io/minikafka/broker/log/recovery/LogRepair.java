@@ -161,8 +161,7 @@ public record LogRepair(FileSystem files, Path folder) {
     /** An empty batch has the {@code missing} offsets at the end, so that the segment reaches to the next one. */
     private void write(FileChannel old, List<Batch> batches, long nextOffset, long missing, Path target)
             throws IOException {
-        try (FileChannel channel = files.open(
-                target, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
+        try (FileChannel channel = files.overwrite(target)) {
             long position = 0;
             int leaderEpoch = 0;
             for (Batch batch : batches) {

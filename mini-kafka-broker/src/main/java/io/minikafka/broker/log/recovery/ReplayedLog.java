@@ -67,8 +67,7 @@ final class ReplayedLog {
             long baseOffset = segment.getKey();
             if (!hasHole && segment.getValue().stream().anyMatch(Copy::createsSegment) && !isBeforeStart(baseOffset)) {
                 for (String suffix : List.of(SegmentFiles.INDEX, SegmentFiles.TIME_INDEX, SegmentFiles.LOG)) {
-                    files.open(path(baseOffset, suffix), StandardOpenOption.CREATE, StandardOpenOption.WRITE)
-                            .close();
+                    files.createIfMissing(path(baseOffset, suffix));
                 }
             }
             write(journal, baseOffset, segment.getValue(), isJournalDamaged);

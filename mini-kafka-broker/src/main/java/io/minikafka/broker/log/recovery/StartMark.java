@@ -3,7 +3,6 @@ package io.minikafka.broker.log.recovery;
 import io.minikafka.broker.storage.FileSystem;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Collection;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
@@ -42,8 +41,7 @@ public final class StartMark {
             if (before.isPresent()) {
                 files.rename(path(folder, before.getAsLong()), path(folder, offset));
             } else {
-                files.open(path(folder, offset), StandardOpenOption.CREATE, StandardOpenOption.WRITE)
-                        .close();
+                files.createIfMissing(path(folder, offset));
             }
         } catch (IOException e) {
             LOG.debug("{} could not be written", path(folder, offset), e);

@@ -7,7 +7,6 @@ import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.broker.storage.FolderListing;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,8 +36,7 @@ public final class UnconfirmedStart {
                 folder,
                 startOffset,
                 first.baseOffset() - 1);
-        files.open(folder.resolve(FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE)
-                .close();
+        files.createIfMissing(folder.resolve(FILE));
         files.syncFolder(folder);
         return MissingOffsets.createPlaceholder(files, first.path(), startOffset, config);
     }

@@ -66,6 +66,19 @@ public record LogConfig(
     }
 
     public LogConfig with(RetentionConfig newRetention) {
+        return with(newRetention, compaction, flush);
+    }
+
+    public LogConfig with(CompactionConfig newCompaction) {
+        return with(retention, Optional.of(newCompaction), flush);
+    }
+
+    public LogConfig with(FlushConfig newFlush) {
+        return with(retention, compaction, newFlush);
+    }
+
+    private LogConfig with(
+            RetentionConfig newRetention, Optional<CompactionConfig> newCompaction, FlushConfig newFlush) {
         return new LogConfig(
                 segmentBytes,
                 segmentMs,
@@ -73,33 +86,7 @@ public record LogConfig(
                 segmentIndexBytes,
                 timestampType,
                 newRetention,
-                compaction,
-                flush,
-                diskUse);
-    }
-
-    public LogConfig with(CompactionConfig newCompaction) {
-        return new LogConfig(
-                segmentBytes,
-                segmentMs,
-                indexIntervalBytes,
-                segmentIndexBytes,
-                timestampType,
-                retention,
-                Optional.of(newCompaction),
-                flush,
-                diskUse);
-    }
-
-    public LogConfig with(FlushConfig newFlush) {
-        return new LogConfig(
-                segmentBytes,
-                segmentMs,
-                indexIntervalBytes,
-                segmentIndexBytes,
-                timestampType,
-                retention,
-                compaction,
+                newCompaction,
                 newFlush,
                 diskUse);
     }

@@ -102,6 +102,14 @@ public final class LogView {
         return index == segments.length - 1 ? activeBytes : segments[index].sealedBytes();
     }
 
+    public long sizeInBytes() {
+        long bytes = 0;
+        for (int i = 0; i < segments.length; i++) {
+            bytes += bytesOf(i);
+        }
+        return bytes;
+    }
+
     /** The offset at which the next segment begins; for the active segment, the log's end. */
     public long endOffsetOf(int index) {
         return index == segments.length - 1 ? logEndOffset : segments[index + 1].baseOffset();

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.OptionalLong;
 
 /** The names of a segment's files: the base offset in twenty digits, and a suffix for the kind. */
@@ -31,6 +31,9 @@ public final class SegmentFiles {
     /** Suffix of bytes in which recovery found no valid batch of the log, although some follow. */
     public static final String DAMAGED = ".damaged";
 
+    /** The files of a segment, the batches last. */
+    public static final List<String> SUFFIXES = List.of(INDEX, TIME_INDEX, TRANSACTION_INDEX, LOG);
+
     private static final int DIGITS = 20;
     private static final int PIECE_BYTES = 256 << 10;
 
@@ -43,10 +46,9 @@ public final class SegmentFiles {
 
     /** Deletes the files of a segment, the batches last: after a crash, they show what else is left. */
     public static void delete(FileSystem files, Path folder, long baseOffset) throws IOException {
-        files.delete(path(folder, baseOffset, INDEX));
-        files.delete(path(folder, baseOffset, TIME_INDEX));
-        files.delete(path(folder, baseOffset, TRANSACTION_INDEX));
-        files.delete(path(folder, baseOffset, LOG));
+        for (String suffix : SUFFIXES) {
+            files.delete(path(folder, baseOffset, suffix));
+        }
     }
 
     /** Takes a segment out of the log, but keeps its batches. */
@@ -57,15 +59,13 @@ public final class SegmentFiles {
     }
 
     public static void markSetAside(FileSystem files, Path folder, long baseOffset) throws IOException {
-        files.open(path(folder, baseOffset, SET_ASIDE_MARK), StandardOpenOption.CREATE, StandardOpenOption.WRITE)
-                .close();
+        files.createIfMissing(path(folder, baseOffset, SET_ASIDE_MARK));
     }
 
     /** Copies a part of an open file. After a crash or a failure {@code target} is whole, or as it was. */
     public static void copy(FileSystem files, FileChannel source, int from, int to, Path target) throws IOException {
         Path copy = target.resolveSibling(target.getFileName() + ".tmp");
-        try (FileChannel channel = files.open(
-                copy, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
+        try (FileChannel channel = files.overwrite(copy)) {
             ByteBuffer piece = ByteBuffer.allocate(Math.min(to - from, PIECE_BYTES));
             for (int at = from; at < to; at += piece.limit()) {
                 piece.clear().limit(Math.min(piece.capacity(), to - at));

@@ -25,8 +25,6 @@ public record SegmentSwap(FileSystem files, Path folder, long baseOffset, long e
     public static final String FILE = "compaction-swap";
 
     private static final Logger LOG = LoggerFactory.getLogger(SegmentSwap.class);
-    private static final List<String> SUFFIXES =
-            List.of(SegmentFiles.INDEX, SegmentFiles.TIME_INDEX, SegmentFiles.TRANSACTION_INDEX, SegmentFiles.LOG);
 
     /**
      * Writes the file that makes the cleaned segment part of the log. Its content must be on the disk.
@@ -46,7 +44,7 @@ public record SegmentSwap(FileSystem files, Path folder, long baseOffset, long e
 
     /** Gives the cleaned files their final names, the batches last. They replace the old files. */
     public void moveIn() throws IOException {
-        for (String suffix : SUFFIXES) {
+        for (String suffix : SegmentFiles.SUFFIXES) {
             Path cleaned = SegmentFiles.path(folder, baseOffset, suffix + SegmentFiles.CLEANED);
             if (files.exists(cleaned)) {
                 files.rename(cleaned, SegmentFiles.path(folder, baseOffset, suffix));
@@ -103,7 +101,7 @@ public record SegmentSwap(FileSystem files, Path folder, long baseOffset, long e
 
     private void removeReplaced() throws IOException {
         for (Path path : files.list(folder)) {
-            for (String suffix : SUFFIXES) {
+            for (String suffix : SegmentFiles.SUFFIXES) {
                 OptionalLong offset = SegmentFiles.baseOffset(path, suffix);
                 if (offset.isPresent() && offset.getAsLong() > baseOffset && offset.getAsLong() < endOffset) {
                     files.delete(path);

@@ -102,10 +102,8 @@ public record ConfigViews(
     }
 
     private int defaultReplicas() {
-        return broker.keys().stream()
-                .filter(key -> key.name().equals(DEFAULT_REPLICAS))
+        return broker.key(DEFAULT_REPLICAS)
                 .map(key -> Integer.parseInt(broker.valueOf(key).strip()))
-                .findAny()
                 .orElse(-1);
     }
 

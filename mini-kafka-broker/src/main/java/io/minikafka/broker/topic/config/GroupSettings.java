@@ -76,9 +76,7 @@ public final class GroupSettings {
     private List<String> acceptedGrownTopics(String group) {
         Key<List<String>> key = GroupConfigKeys.ACCEPTED_GROWN_TOPICS;
         String text = metadata.image().groupConfigs().of(group).get(key.name());
-        return text == null
-                ? List.of()
-                : Settings.parse(List.of(key), Map.of(key.name(), text)).get(key);
+        return text == null ? List.of() : TopicConfig.parse(key, text);
     }
 
     /** The group's own {@code consumer.session.timeout.ms}. */

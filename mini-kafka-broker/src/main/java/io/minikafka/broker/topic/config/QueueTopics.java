@@ -1,7 +1,6 @@
 package io.minikafka.broker.topic.config;
 
 import io.minikafka.broker.metadata.TopicImage;
-import io.minikafka.common.config.Settings;
 import java.util.List;
 import java.util.Map;
 
@@ -15,11 +14,7 @@ public final class QueueTopics {
     }
 
     public static List<String> consumedBy(Map<String, String> configs) {
-        String name = TopicOnlyConfigs.CONSUMED_BY.name();
-        String value = configs.get(name);
-        return value == null
-                ? List.of()
-                : Settings.parse(List.of(TopicOnlyConfigs.CONSUMED_BY), Map.of(name, value))
-                        .get(TopicOnlyConfigs.CONSUMED_BY);
+        String value = configs.get(TopicOnlyConfigs.CONSUMED_BY.name());
+        return value == null ? List.of() : TopicConfig.parse(TopicOnlyConfigs.CONSUMED_BY, value);
     }
 }

@@ -133,7 +133,7 @@ public record TopicConfig(
         return Settings.parse(KEYS, texts);
     }
 
-    private static <T> T parse(Key<T> key, String text) {
+    static <T> T parse(Key<T> key, String text) {
         return Settings.parse(List.of(key), Map.of(key.name(), text)).get(key);
     }
 
