@@ -12,7 +12,6 @@ import io.minikafka.broker.start.BrokerStart;
 import io.minikafka.broker.start.BrokerState;
 import io.minikafka.broker.start.BudgetStart;
 import io.minikafka.broker.start.DirectoryRestoredException;
-import io.minikafka.broker.start.StartContext;
 import io.minikafka.broker.start.Teardown;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.error.BrokerException;
@@ -28,18 +27,10 @@ import java.util.function.Supplier;
  * <p>Threads: one thread starts it. {@link #close} may be called from any thread, also repeatedly.
  */
 public final class Broker implements AutoCloseable {
-    private final String clusterId;
-    private final BrokerState state;
-    private final MetadataStore metadata;
-    private final InetSocketAddress address;
-    private final StartContext context;
+    private final BrokerStart.Started started;
 
     private Broker(BrokerStart.Started started) {
-        this.clusterId = started.clusterId();
-        this.state = started.state();
-        this.metadata = started.metadata();
-        this.address = started.address();
-        this.context = started.context();
+        this.started = started;
     }
 
     /** Starts with the local file system and clock. Returns when the port is bound. */
@@ -113,30 +104,30 @@ public final class Broker implements AutoCloseable {
 
     /** The address of the listening socket. */
     public InetSocketAddress address() {
-        return address;
+        return started.address();
     }
 
     public String clusterId() {
-        return clusterId;
+        return started.clusterId();
     }
 
     /** What the broker holds, for a test in the same process. */
     public BrokerState state() {
-        return state;
+        return started.state();
     }
 
     void watchHeap() {
-        context.features.budgets.add(BudgetStart.heap());
+        started.context().features.budgets.add(BudgetStart.heap());
     }
 
     /** The metadata as this broker knows it, for a test in the same process. */
     MetadataStore metadata() {
-        return metadata;
+        return started.metadata();
     }
 
     /** The metrics, for a broker that runs inside another program. */
     public BrokerMetrics metrics() {
-        return context.metrics;
+        return started.context().metrics;
     }
 
     /**
@@ -146,12 +137,12 @@ public final class Broker implements AutoCloseable {
      * started it should close it and start another.
      */
     public CompletableFuture<String> watch() {
-        return context.watch();
+        return started.context().watch();
     }
 
     /** Completes when somebody has removed the broker from its cluster. Whoever started it should close it, and start no other. */
     public CompletableFuture<Void> removal() {
-        return context.removal;
+        return started.context().removal;
     }
 
     /**
@@ -159,7 +150,7 @@ public final class Broker implements AutoCloseable {
      * seconds until it can lose any of its brokers.
      */
     public void awaitReady() {
-        context.awaitReady.run();
+        started.context().awaitReady.run();
     }
 
     /**
@@ -167,6 +158,6 @@ public final class Broker implements AutoCloseable {
      */
     @Override
     public synchronized void close() {
-        context.teardown.close();
+        started.context().teardown.close();
     }
 }

@@ -9,7 +9,6 @@ import io.minikafka.broker.log.segment.EmptyBatch;
 import io.minikafka.broker.log.segment.LogErrors;
 import io.minikafka.broker.log.segment.LogView;
 import io.minikafka.broker.log.segment.Segment;
-import io.minikafka.broker.log.sync.LogDurability;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -32,18 +31,14 @@ public final class MirroredLog {
     private final PartitionLog log;
     private final TopicPartition partition;
     private final LogWriter writer;
-    private final LogDurability durability;
-    private final LogTrim trim;
     private final int leaderEpoch;
     private long appendedFrom = Long.MAX_VALUE; // all later batches came through this object
     private boolean hasAppendedProducerId;
 
-    MirroredLog(PartitionLog log, LogWriter writer, LogDurability durability, LogTrim trim, int leaderEpoch) {
-        this.trim = trim;
+    MirroredLog(PartitionLog log, LogWriter writer, int leaderEpoch) {
         this.log = log;
         this.partition = log.partition();
         this.writer = writer;
-        this.durability = durability;
         this.leaderEpoch = leaderEpoch;
     }
 
@@ -90,7 +85,7 @@ public final class MirroredLog {
     private void append(ReplicaBatches checked) {
         log.replica().allowGaps(checked);
         writer.asMirror(leaderEpoch, () -> writer.append(checked));
-        durability.appended(checked.endOffset());
+        log.durability().appended(checked.endOffset());
     }
 
     /**
@@ -128,15 +123,15 @@ public final class MirroredLog {
         if (offset == log.logEndOffset()) {
             moveStart(offset); // no offset is left out, so the markers of open transactions still come
         } else {
-            trim.restartAt(offset, () -> writer.asMirror(leaderEpoch, () -> writer.restartAt(offset)));
-            durability.appended(offset);
+            log.trim.restartAt(offset, () -> writer.asMirror(leaderEpoch, () -> writer.restartAt(offset)));
+            log.durability().appended(offset);
         }
     }
 
     /** Deletes the records before {@code offset}, at most the log's end. The next run of retention deletes their segments. */
     public void moveStart(long offset) {
         writer.asMirror(leaderEpoch, () -> {});
-        trim.storeStart(offset);
+        log.trim.storeStart(offset);
     }
 
     /** A copy of the header of the last batch, also if that is before the log's start. */

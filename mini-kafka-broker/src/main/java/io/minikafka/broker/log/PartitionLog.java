@@ -252,12 +252,12 @@ public final class PartitionLog implements AutoCloseable {
     }
 
     public MirroredLog mirror(int leaderEpoch) {
-        return new MirroredLog(this, writer, durability, trim, leaderEpoch);
+        return new MirroredLog(this, writer, leaderEpoch);
     }
 
     /** What a replica in a cluster does with its log. It is not in a field, because a single broker does not need it. */
     public ReplicatedLog replica() {
-        return new ReplicatedLog(partition, writer, context, durability, trim.removed);
+        return new ReplicatedLog(this, writer);
     }
 
     /**

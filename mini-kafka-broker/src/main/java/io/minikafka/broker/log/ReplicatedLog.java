@@ -1,8 +1,6 @@
 package io.minikafka.broker.log;
 
 import io.minikafka.broker.log.segment.LogErrors;
-import io.minikafka.broker.log.sync.LogDurability;
-import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -14,27 +12,16 @@ import java.util.function.LongSupplier;
  * <p>Threads: any, but one at a time appends.
  */
 public final class ReplicatedLog {
-    private final TopicPartition partition;
+    private final PartitionLog log;
     private final LogWriter writer;
-    private final LogContext context;
-    private final LogDurability durability;
-    private final RemovedRecords removed;
 
-    ReplicatedLog(
-            TopicPartition partition,
-            LogWriter writer,
-            LogContext context,
-            LogDurability durability,
-            RemovedRecords removed) {
-        this.partition = partition;
+    ReplicatedLog(PartitionLog log, LogWriter writer) {
+        this.log = log;
         this.writer = writer;
-        this.context = context;
-        this.durability = durability;
-        this.removed = removed;
     }
 
     public RemovedRecords removed() {
-        return removed;
+        return log.trim.removed;
     }
 
     /** Refuses all writes but those of the leader, until {@link #lead}. */
@@ -70,9 +57,10 @@ public final class ReplicatedLog {
     void allowGaps(ReplicaBatches checked) {
         if (hasNewGap(checked)) {
             try {
-                context.gaps().allowUpTo(partition, checked.endOffset()); // or recovery would cut the log there
+                // Without this, recovery would cut the log at the gap.
+                log.context.gaps().allowUpTo(log.partition(), checked.endOffset());
             } catch (IOException e) {
-                throw LogErrors.storageError("append to the replica of " + partition, e);
+                throw LogErrors.storageError("append to the replica of " + log.partition(), e);
             }
         }
     }
@@ -92,15 +80,15 @@ public final class ReplicatedLog {
 
     private ReplicaBatches check(ByteBuffer batches) {
         return ReplicaBatches.check(
-                partition, batches, writer.view().logEndOffset(), writer.inEpochs(LeaderEpochs::latest));
+                log.partition(), batches, writer.view().logEndOffset(), writer.inEpochs(LeaderEpochs::latest));
     }
 
     private boolean hasNewGap(ReplicaBatches checked) {
-        return checked.hasGap() && !context.gaps().isAllowedUpTo(partition, checked.endOffset());
+        return checked.hasGap() && !log.context.gaps().isAllowedUpTo(log.partition(), checked.endOffset());
     }
 
     private void append(ReplicaBatches checked) {
         writer.append(checked);
-        durability.appended(checked.endOffset());
+        log.durability().appended(checked.endOffset());
     }
 }

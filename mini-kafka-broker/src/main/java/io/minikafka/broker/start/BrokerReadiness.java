@@ -1,5 +1,6 @@
 package io.minikafka.broker.start;
 
+import io.minikafka.broker.cluster.ClusterMode;
 import io.minikafka.broker.group.GroupCoordinator;
 import io.minikafka.broker.health.Watchdog;
 import io.minikafka.broker.http.Readiness;
@@ -27,7 +28,7 @@ public record BrokerReadiness(
         TopicRegistry topics,
         Watchdog watchdog,
         DiskWatch disk,
-        ClusterStart cluster,
+        ClusterMode cluster,
         int brokerId,
         Supplier<MetadataImage> metadata)
         implements Readiness {

@@ -157,7 +157,7 @@ public final class BrokerStart {
         if (cluster != null) {
             cluster.reportOffline(registry);
             cluster.watchDiskAndLinks(logs.storage(), port.server());
-            cluster.awaitActive();
+            cluster.mode().awaitActive();
         }
         security.serve(folder, metadata, this::change);
         BrokerState state = startState(identity, folder, metadata, registry, logs);
@@ -196,7 +196,7 @@ public final class BrokerStart {
         context.securityProblems.add(new LossRisks(config, metadata, defaults, internal)::problems);
         groupStart.awaitIfEmpty();
         if (cluster != null) {
-            cluster.awaitVoters();
+            cluster.mode().awaitVoters();
         }
         if (!config.initialTopics().isEmpty()) {
             createInitialTopics(state.topics(), metadata);
@@ -204,9 +204,9 @@ public final class BrokerStart {
         MessageSizeCheck.warning(config, metadata.image(), defaults).ifPresent(LOG::warn);
         Started broker = serve(identity, folder, metadata, state, security);
         if (cluster != null) {
-            context.teardown.onClose("clean stop in the cluster", cluster::leave);
+            context.teardown.onClose("clean stop in the cluster", cluster.mode()::leave);
             context.teardown.onClose("features of a leader", context.beforeHandOver);
-            context.awaitReady = cluster::awaitRedundancy;
+            context.awaitReady = cluster.mode()::awaitRedundancy;
         }
 
         context.teardown.onClose("log line", () -> LOG.info("Stopping broker {}", config.brokerId()));
@@ -484,7 +484,13 @@ public final class BrokerStart {
                 () -> state.topics().createInternal(config.transactions().stateTopic()));
         Watchdog watchdog = new Watchdog(context.threads.periodic(), disk.hanging::look, context.failure::complete);
         BrokerReadiness readiness = new BrokerReadiness(
-                state.groups(), registry, watchdog, disk.watch, cluster, config.brokerId(), metadata::image);
+                state.groups(),
+                registry,
+                watchdog,
+                disk.watch,
+                cluster == null ? null : cluster.mode(),
+                config.brokerId(),
+                metadata::image);
         context.dispatcher.with(new ClusterHandlers(
                 identity,
                 coordinators,

@@ -66,7 +66,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -156,6 +155,10 @@ final class ClusterStart {
         start.gate.explainWith(StartGate.RESTORE);
         StartRestore.run(start.config, folder);
         throw new DirectoryRestoredException();
+    }
+
+    ClusterMode mode() {
+        return mode;
     }
 
     RetentionStart retention() {
@@ -341,11 +344,6 @@ final class ClusterStart {
         return new ClusterTransactions(leaders(), mode.newPeers());
     }
 
-    /** See {@link FeatureContext.Lifecycle#newPeers}. On any thread. */
-    Peers newPeers() {
-        return mode.newPeers();
-    }
-
     /** See {@link FeatureContext.Lifecycle#newBulkPeers}. On any thread, after {@link #forwarding}. */
     Peers newBulkPeers() {
         return mode.newPeers(forwarder.loop());
@@ -385,43 +383,8 @@ final class ClusterStart {
         handlers.withFollowers(new FollowerFetches(registry, mode.peers()::isReachable));
     }
 
-    /** Returns when this broker may lead partitions. */
-    void awaitActive() {
-        mode.awaitActive();
-    }
-
     /** Returns when a change that the start needs has been made, also if the cluster has no controller for a long time. */
     void insist(Supplier<CompletableFuture<?>> change) {
         mode.insist(change, () -> start.failure.isDone() || start.removal.isDone());
-    }
-
-    /** Returns when a new cluster can replace its controller. */
-    void awaitVoters() {
-        mode.awaitVoters();
-    }
-
-    /** Returns when a new cluster can lose any broker. */
-    void awaitRedundancy() {
-        mode.awaitRedundancy();
-    }
-
-    /** What is wrong with this broker's place in the cluster. */
-    List<String> problems() {
-        return mode.problems();
-    }
-
-    /** The same by the last metadata that this broker has, whether or not a controller answers now. */
-    List<String> stateProblems() {
-        return mode.stateProblems();
-    }
-
-    /** What would be interrupted if this broker stopped now. */
-    List<String> stopProblems(boolean ignoreUnavoidable) {
-        return mode.stopProblems(ignoreUnavoidable);
-    }
-
-    /** Has other brokers take over what this one leads. */
-    void leave() {
-        mode.leave();
     }
 }

@@ -23,7 +23,7 @@ record FeatureLifecycle(StartContext context, ClusterStart cluster) implements F
 
     @Override
     public Optional<Peers> newPeers() {
-        return cluster == null ? Optional.empty() : Optional.of(cluster.newPeers());
+        return cluster == null ? Optional.empty() : Optional.of(cluster.mode().newPeers());
     }
 
     @Override
