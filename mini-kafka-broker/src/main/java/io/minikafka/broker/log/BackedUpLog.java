@@ -13,13 +13,7 @@ import java.util.concurrent.CompletableFuture;
  *
  * <p>Threads: any.
  */
-public final class BackedUpLog {
-    private final PartitionLog log;
-
-    public BackedUpLog(PartitionLog log) {
-        this.log = log;
-    }
-
+public record BackedUpLog(PartitionLog log) {
     /**
      * Keeps the present segments readable until the caller closes the result.
      *

@@ -41,7 +41,7 @@ final class LogTrim {
         this.flusher = flusher;
         this.files = context.files();
         this.context = context;
-        this.retention = new Retention(context);
+        this.retention = new Retention(files, context.clock());
     }
 
     /**

@@ -9,15 +9,7 @@ import io.minikafka.common.record.RecordBatch;
 import java.io.IOException;
 
 /** Decides which segments retention deletes. Threads: any. */
-final class Retention {
-    private final FileSystem files;
-    private final BrokerClock clock;
-
-    Retention(LogContext context) {
-        this.files = context.files();
-        this.clock = context.clock();
-    }
-
+record Retention(FileSystem files, BrokerClock clock) {
     /**
      * The offset up to which segments may be deleted, because of their age or the size limit; the log's start if none
      * may.

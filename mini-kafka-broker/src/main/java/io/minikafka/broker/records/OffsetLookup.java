@@ -8,13 +8,7 @@ import io.minikafka.common.acl.AclOperation;
 import java.util.Optional;
 
 /** Finds the partitions in which clients look for offsets: only those in service. */
-public final class OffsetLookup {
-    private final TopicRegistry topics;
-
-    public OffsetLookup(TopicRegistry topics) {
-        this.topics = topics;
-    }
-
+public record OffsetLookup(TopicRegistry topics) {
     public Partition partition(Access access, AclOperation operation, TopicPartition id, Optional<String> topicId) {
         Partition partition = topics.partition(access, operation, id, topicId);
         partition.requireInService();

@@ -25,21 +25,13 @@ public final class IndexFile {
         long of(ByteBuffer entries, int at);
     }
 
-    /** The entries in the file and those in memory. Bytes of {@code tail} below {@code tailBytes} never change. */
-    private static final class State {
-        final int entriesInFile;
-        final byte[] tail;
-        final int tailBytes;
-
-        final EntryChecksums checksums; // of the entries in the file; null unless they are kept
-
-        State(int entriesInFile, byte[] tail, int tailBytes, EntryChecksums checksums) {
-            this.checksums = checksums;
-            this.entriesInFile = entriesInFile;
-            this.tail = tail;
-            this.tailBytes = tailBytes;
-        }
-    }
+    /**
+     * The entries in the file and those in memory. Bytes of {@code tail} below {@code tailBytes} never change.
+     *
+     * @param checksums of the entries in the file; null unless they are kept
+     */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record State(int entriesInFile, byte[] tail, int tailBytes, EntryChecksums checksums) {}
 
     private final LazyChannel file;
     private final int entryBytes;
