@@ -8,7 +8,6 @@ import io.minikafka.broker.log.cleaner.OffsetMap;
 import io.minikafka.broker.log.producer.TransactionGuard;
 import io.minikafka.broker.log.producer.TransactionMarker;
 import io.minikafka.broker.log.recovery.LastStop;
-import io.minikafka.broker.log.recovery.LogCheckpoints;
 import io.minikafka.broker.log.segment.CompactionConfig;
 import io.minikafka.broker.log.segment.FlushConfig;
 import io.minikafka.broker.log.segment.FlushPolicy;
@@ -81,7 +80,7 @@ public final class DiskLog implements SimulatedLog {
                         new FolderListing(context.files(), disk.root().resolve("log")),
                         config,
                         context)
-                .open(LastStop.UNCLEAN, new LogCheckpoints(recoveryPoint, cleanedUpTo, false));
+                .open(LastStop.UNCLEAN, TestLog.checkpoints(recoveryPoint, cleanedUpTo, false));
     }
 
     @Override

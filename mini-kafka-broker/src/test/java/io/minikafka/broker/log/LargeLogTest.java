@@ -87,7 +87,8 @@ final class LargeLogTest {
     private void writeSnapshot(long offset) throws IOException {
         Files.write(
                 SegmentFiles.path(data.resolve(PARTITION.toString()), offset, SegmentFiles.SNAPSHOT),
-                ProducerSnapshot.of(new ProducerStates(PARTITION, 1), List.of()));
+                ProducerSnapshot.of(
+                        new ProducerStates(PARTITION, 1, ProducerStates.newBudget(), BrokerClock.system()), List.of()));
     }
 
     /** Each batch has its header and, for a body, a hole in the file. */

@@ -3,6 +3,7 @@ package io.minikafka.broker.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.log.Batches.Read;
 import io.minikafka.broker.log.producer.ActiveProducer;
 import io.minikafka.broker.log.producer.AppendResult;
@@ -204,8 +205,8 @@ final class LogModelTest {
 
     /** After a cut, the producers are known from a snapshot and from what is left of the log. */
     private void requireProducersOfTheModel() {
-        ProducerStates expected =
-                new ProducerStates(TestLog.PARTITION, Duration.ofDays(1).toMillis());
+        ProducerStates expected = new ProducerStates(
+                TestLog.PARTITION, Duration.ofDays(1).toMillis(), ProducerStates.newBudget(), BrokerClock.system());
         model.forEach(batch -> expected.appended(batch.stored(), test.clock.millis()));
         Map<Long, ActiveProducer> byId = new HashMap<>();
         expected.forEach(state -> byId.put(state.producerId(), state.describe()));

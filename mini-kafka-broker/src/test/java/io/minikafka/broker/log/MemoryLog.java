@@ -1,5 +1,6 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.log.producer.AppendResult;
 import io.minikafka.broker.log.producer.ProducerStates;
 import io.minikafka.broker.log.producer.TransactionGuard;
@@ -41,7 +42,8 @@ public final class MemoryLog implements SimulatedLog {
         this.producerExpirationMs = producerExpirationMs;
         this.nowMs = nowMs;
         this.random = random;
-        this.producers = new ProducerStates(partition, producerExpirationMs);
+        this.producers =
+                new ProducerStates(partition, producerExpirationMs, ProducerStates.newBudget(), BrokerClock.system());
     }
 
     @Override
@@ -132,7 +134,8 @@ public final class MemoryLog implements SimulatedLog {
 
     @Override
     public void reopen() {
-        producers = new ProducerStates(partition, producerExpirationMs);
+        producers =
+                new ProducerStates(partition, producerExpirationMs, ProducerStates.newBudget(), BrokerClock.system());
         aborted.clear();
         endOffset = 0;
         batches.forEach(batch -> appended(RecordBatch.at(batch, 0)));

@@ -12,7 +12,6 @@ import com.sun.management.ThreadMXBean;
 import io.minikafka.broker.log.Batches.Read;
 import io.minikafka.broker.log.producer.AppendResult;
 import io.minikafka.broker.log.recovery.LastStop;
-import io.minikafka.broker.log.recovery.LogCheckpoints;
 import io.minikafka.broker.log.recovery.ReadCheckBudget;
 import io.minikafka.broker.log.segment.FlushConfig;
 import io.minikafka.broker.log.segment.LogConfig;
@@ -148,7 +147,7 @@ final class PartitionLogTest {
                                 new FolderListing(context.files(), test.folder),
                                 TestLog.SMALL,
                                 context)
-                        .open(LastStop.UNCLEAN, LogCheckpoints.NONE)) {
+                        .open(LastStop.UNCLEAN, TestLog.checkpoints(0, 0, false))) {
                     assertThat(log.logEndOffset()).isEqualTo(2);
                     assertThat(room.isFull()).isTrue();
                 } catch (BrokerException e) {

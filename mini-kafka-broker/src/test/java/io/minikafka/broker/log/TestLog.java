@@ -12,6 +12,7 @@ import io.minikafka.broker.log.recovery.LastStop;
 import io.minikafka.broker.log.recovery.LogCheckpoints;
 import io.minikafka.broker.log.segment.CompactionConfig;
 import io.minikafka.broker.log.segment.LogConfig;
+import io.minikafka.broker.log.sync.FlushProgress;
 import io.minikafka.broker.log.sync.SharedSyncs;
 import io.minikafka.broker.storage.DiskThreads;
 import io.minikafka.broker.storage.FileSystem;
@@ -30,6 +31,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 
@@ -69,8 +71,13 @@ public final class TestLog implements AutoCloseable {
                 .forBroker(ageClock, new DiskThreads(Runnable::run), new DiskThreads(Runnable::run))
                 .with(() -> {}, (partition, offset) -> gapsUpTo = offset, SharedSyncs.none());
         log = new LogLoader(PARTITION, new FolderListing(context.files(), folder), config, context)
-                .open(lastStop, new LogCheckpoints(recoveryPoint, Math.max(cleanedUpTo, gapsUpTo), replicated));
+                .open(lastStop, checkpoints(recoveryPoint, Math.max(cleanedUpTo, gapsUpTo), replicated));
         return log;
+    }
+
+    static LogCheckpoints checkpoints(long recoveryPoint, long cleanedUpTo, boolean replicated) {
+        return new LogCheckpoints(
+                new FlushProgress(recoveryPoint, recoveryPoint), cleanedUpTo, replicated, Optional.empty());
     }
 
     /** As after {@code kill -9}: what the log had only in its memory is gone. */

@@ -63,17 +63,12 @@ public final class ProducerStates {
     private int counted; // in the budget
     private boolean closed;
 
-    /** Not for long: has a budget of its own. */
-    public ProducerStates(TopicPartition partition, long expirationMs) {
-        this(partition, expirationMs, newBudget());
-    }
-
-    /** @param budget limits the producers of all logs; {@link #close} gives back what these take */
-    public ProducerStates(TopicPartition partition, long expirationMs, Budget budget) {
-        this(partition, expirationMs, budget, BrokerClock.system());
-    }
-
-    /** @param clock may extend the expiration */
+    /**
+     * Begins without producers.
+     *
+     * @param budget limits the producers of all logs; {@link #close} gives back what these take
+     * @param clock may extend the expiration
+     */
     public ProducerStates(TopicPartition partition, long expirationMs, Budget budget, BrokerClock clock) {
         this.clock = clock;
         this.budget = budget;

@@ -12,13 +12,6 @@ import java.util.Optional;
  * @param failure why an attempt to open it has failed; then it is out of service, and its files are not touched again
  */
 public record LogCheckpoints(FlushProgress progress, long cleanedUpTo, boolean replicated, Optional<String> failure) {
-    /** For a log without entries. */
-    public static final LogCheckpoints NONE = new LogCheckpoints(0, 0, false);
-
-    public LogCheckpoints(long recoveryPoint, long cleanedUpTo, boolean replicated) {
-        this(new FlushProgress(recoveryPoint, recoveryPoint), cleanedUpTo, replicated, Optional.empty());
-    }
-
     public static LogCheckpoints failed(FlushProgress progress, String failure) {
         return new LogCheckpoints(progress, 0, false, Optional.of(failure));
     }

@@ -1,5 +1,6 @@
 package io.minikafka.broker.log.producer;
 
+import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.log.Batches;
 import io.minikafka.broker.log.TestLog;
 import io.minikafka.broker.overload.Budget;
@@ -24,7 +25,7 @@ public final class ChargedProducers {
 
     private static Charged producers(int batches) {
         Budget budget = ProducerStates.newBudget();
-        ProducerStates states = new ProducerStates(TestLog.PARTITION, Long.MAX_VALUE, budget);
+        ProducerStates states = new ProducerStates(TestLog.PARTITION, Long.MAX_VALUE, budget, BrokerClock.system());
         long offset = 0;
         for (int producer = 0; producer < COUNT; producer++) {
             for (int sequence = 0; sequence < batches; sequence++) {

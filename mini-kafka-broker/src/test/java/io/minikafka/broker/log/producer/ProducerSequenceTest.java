@@ -6,6 +6,7 @@ import static io.minikafka.broker.log.Batches.together;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.log.Batches;
 import io.minikafka.broker.log.TestLog;
 import io.minikafka.broker.log.segment.LogConfig;
@@ -142,7 +143,8 @@ final class ProducerSequenceTest {
     @ValueSource(ints = {0, 17, Integer.MAX_VALUE - 1})
     void noBatchOfAnUnknownProducerOvertakesAnEarlierOne(int first) {
         for (int arriving = 0; arriving < 1 << ProducerState.REMEMBERED_BATCHES; arriving += 2) {
-            ProducerStates states = new ProducerStates(TestLog.PARTITION, Long.MAX_VALUE);
+            ProducerStates states = new ProducerStates(
+                    TestLog.PARTITION, Long.MAX_VALUE, ProducerStates.newBudget(), BrokerClock.system());
             states.expectRetries(0);
             for (int i = 1; i < ProducerState.REMEMBERED_BATCHES; i++) {
                 int sequence = (first + 3 * i) & Integer.MAX_VALUE;
@@ -245,7 +247,8 @@ final class ProducerSequenceTest {
 
     @Test
     void theProducerThatHasNotWrittenForTheLongestTimeIsForgottenFirst() {
-        ProducerStates states = new ProducerStates(TestLog.PARTITION, Long.MAX_VALUE);
+        ProducerStates states =
+                new ProducerStates(TestLog.PARTITION, Long.MAX_VALUE, ProducerStates.newBudget(), BrokerClock.system());
         states.appended(RecordBatch.at(Batches.transactional(30_000, 0, 0, "open transactions stay"), 0), 0);
         for (int id = 0; id < 20_000; id++) {
             states.appended(RecordBatch.at(batch(id, EPOCH, 0, 1, "a"), 0), id * 1000L);
@@ -258,7 +261,7 @@ final class ProducerSequenceTest {
     }
 
     private static ProducerStates with(int producers, Budget room) {
-        ProducerStates states = new ProducerStates(TestLog.PARTITION, Long.MAX_VALUE, room);
+        ProducerStates states = new ProducerStates(TestLog.PARTITION, Long.MAX_VALUE, room, BrokerClock.system());
         for (int id = 0; id < producers; id++) {
             states.appended(RecordBatch.at(batch(id, EPOCH, 0, 1, "a"), 0), 0);
         }
@@ -320,8 +323,8 @@ final class ProducerSequenceTest {
     @Test
     void allLogsTogetherRememberALimitedNumberOfProducers() {
         Budget room = new Budget(100);
-        ProducerStates first = new ProducerStates(TestLog.PARTITION, Long.MAX_VALUE, room);
-        ProducerStates second = new ProducerStates(TestLog.PARTITION, Long.MAX_VALUE, room);
+        ProducerStates first = new ProducerStates(TestLog.PARTITION, Long.MAX_VALUE, room, BrokerClock.system());
+        ProducerStates second = new ProducerStates(TestLog.PARTITION, Long.MAX_VALUE, room, BrokerClock.system());
         for (int id = 0; id < 200; id++) {
             first.appended(RecordBatch.at(batch(id, EPOCH, 0, 1, "a"), 0), 0);
         }

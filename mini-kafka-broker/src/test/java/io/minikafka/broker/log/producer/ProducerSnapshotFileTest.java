@@ -3,6 +3,7 @@ package io.minikafka.broker.log.producer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.log.TestLog;
 import io.minikafka.common.record.TimestampType;
 import java.io.IOException;
@@ -15,7 +16,8 @@ import org.junit.jupiter.api.Test;
 final class ProducerSnapshotFileTest {
     @Test
     void theFileIsKafkasWithARowForEachRememberedBatch() throws IOException {
-        ProducerStates states = new ProducerStates(TestLog.PARTITION, 1000);
+        ProducerStates states =
+                new ProducerStates(TestLog.PARTITION, 1000, ProducerStates.newBudget(), BrokerClock.system());
         states.appended(new BatchMetadata(7, (short) 1, 0, 20, 0, 300, TimestampType.CREATE_TIME), false);
         states.appended(new BatchMetadata(9, (short) 0, 4, 15, 4, 200, TimestampType.CREATE_TIME), false);
         states.appended(new BatchMetadata(7, (short) 1, 2, 22, 1, 400, TimestampType.CREATE_TIME), false);
@@ -37,7 +39,8 @@ final class ProducerSnapshotFileTest {
 
     @Test
     void noDamageOfTheFileGoesUnnoticed() {
-        ProducerStates states = new ProducerStates(TestLog.PARTITION, 1000);
+        ProducerStates states =
+                new ProducerStates(TestLog.PARTITION, 1000, ProducerStates.newBudget(), BrokerClock.system());
         states.appended(new BatchMetadata(7, (short) 1, 2, 22, 1, 400, TimestampType.CREATE_TIME), false);
         byte[] content = ProducerSnapshot.of(states, List.of());
 
