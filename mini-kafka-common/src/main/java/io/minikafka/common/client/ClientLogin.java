@@ -9,7 +9,6 @@ import io.minikafka.common.error.ErrorDetail;
 import io.minikafka.common.rpc.Connection;
 import io.minikafka.common.sasl.ScramClient;
 import io.minikafka.common.sasl.ScramMechanism;
-import io.netty.buffer.Unpooled;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.FutureListener;
@@ -143,12 +142,6 @@ final class ClientLogin {
 
     private CompletableFuture<Authenticate.Result> call(
             Connection connection, Optional<String> mechanism, byte[] token) {
-        return connection
-                .call(new Authenticate.Request(mechanism, token), Unpooled.EMPTY_BUFFER, config.requestTimeout)
-                .thenApply(reply -> {
-                    try (reply) {
-                        return reply.result();
-                    }
-                });
+        return connection.callForResult(new Authenticate.Request(mechanism, token), config.requestTimeout);
     }
 }

@@ -9,7 +9,6 @@ import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.Connection;
 import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.rpc.RpcCall;
-import io.netty.buffer.Unpooled;
 import io.netty.channel.EventLoop;
 import java.net.InetSocketAddress;
 import java.util.Collection;
@@ -193,13 +192,7 @@ public final class ClusterClient implements AutoCloseable {
 
     /** Calls a method without attachments on this connection. */
     public <R> CompletableFuture<R> call(Connection connection, RpcCall<R> request) {
-        return connection
-                .call(request, Unpooled.EMPTY_BUFFER, config.requestTimeout)
-                .thenApply(reply -> {
-                    try (reply) {
-                        return reply.result();
-                    }
-                });
+        return connection.callForResult(request, config.requestTimeout);
     }
 
     /** Closes all connections; calls in flight fail. May be called again, and after the end of the event loop. */

@@ -7,7 +7,6 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.Connection;
 import io.minikafka.common.rpc.JsonObject;
-import io.netty.buffer.Unpooled;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
 import java.net.InetSocketAddress;
@@ -165,17 +164,13 @@ final class Connections {
 
     /** As {@link #introduced}, and compares the cluster id in the answer. */
     private CompletableFuture<Connection> checked(Connection connection, InetSocketAddress address, String clusterId) {
-        return connection
-                .call(introduction, Unpooled.EMPTY_BUFFER, config.requestTimeout)
-                .thenApply(reply -> {
-                    try (reply) {
-                        if (!reply.result().clusterId.equals(clusterId)) {
-                            connection.close();
-                            throw otherCluster(address, clusterId, reply.result().clusterId);
-                        }
-                        return connection;
-                    }
-                });
+        return connection.callForResult(introduction, config.requestTimeout).thenApply(broker -> {
+            if (!broker.clusterId.equals(clusterId)) {
+                connection.close();
+                throw otherCluster(address, clusterId, broker.clusterId);
+            }
+            return connection;
+        });
     }
 
     private static BrokerException otherCluster(InetSocketAddress address, String expected, String found) {

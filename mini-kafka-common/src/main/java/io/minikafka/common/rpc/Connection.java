@@ -5,6 +5,7 @@ import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.tls.ClientTls;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
@@ -212,6 +213,15 @@ public final class Connection implements AutoCloseable {
             }
         }
         return call.future;
+    }
+
+    /** As {@link #call}, for a method without attachments. Returns the result alone. */
+    public <R> CompletableFuture<R> callForResult(RpcCall<R> request, Duration timeout) {
+        return call(request, Unpooled.EMPTY_BUFFER, timeout).thenApply(reply -> {
+            try (reply) {
+                return reply.result();
+            }
+        });
     }
 
     /** Sends a notification, which has no answer. Does nothing if the connection is closed. On the event loop. */
