@@ -57,7 +57,7 @@ final class ConsumerParts<K, V> {
         PrefetchMemory memory = new PrefetchMemory(config.prefetchMaxBytes, this::resumeFetching);
         FetchInbox inbox = new FetchInbox(memory, new FetchMetrics(metrics, memory), mailbox, this::onAnswers);
         this.partitions = new Partitions(guard, inbox.metrics);
-        this.network = Network.start(
+        this.network = new Network(
                 loop, config, activity, inbox, new GroupMetrics(metrics, partitions::count), mailbox::signal);
 
         PositionResolver positions = new PositionResolver(subscription, partitions, network, mailbox, waits, config);

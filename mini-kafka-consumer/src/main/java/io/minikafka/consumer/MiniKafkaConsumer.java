@@ -105,11 +105,7 @@ public final class MiniKafkaConsumer<K, V> implements Consumer<K, V> {
 
     private MiniKafkaConsumer(
             ConsumerConfig config, Deserializer<K> keys, Deserializer<V> values, LongSupplier nanoClock) {
-        this(config, RecordParser.of(config.originals, keys, values), nanoClock);
-    }
-
-    private MiniKafkaConsumer(ConsumerConfig config, RecordParser<K, V> parser, LongSupplier nanoClock) {
-        this(config, parser, nanoClock, Network.startLoop(config));
+        this(config, RecordParser.of(config.originals, keys, values), nanoClock, Network.startLoop(config));
     }
 
     /** Takes ownership of the loop. */

@@ -88,7 +88,7 @@ public final class MiniKafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
         this.mailbox = new Mailbox(guard, loop);
         PollActivity activity = new PollActivity(System::nanoTime);
         Waits waits = new Waits(mailbox, activity, System::nanoTime);
-        this.network = ShareNetwork.start(loop, config, activity);
+        this.network = new ShareNetwork(loop, config, activity);
         network.addClusterListeners(parser.plugins());
         this.acknowledger = new Acknowledger<>(config.groupId, network, mailbox, waits, reports);
         this.pollLoop = new SharePollLoop<>(config, network, mailbox, waits, parser, acknowledger);

@@ -12,8 +12,6 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -33,45 +31,20 @@ final class Network implements AutoCloseable {
     private final ClusterClient client;
     private final Retrier retrier;
 
-    private Network(
-            ClientLoop thread,
-            ClusterClient client,
-            Retrier retrier,
-            Fetcher fetcher,
-            OffsetClient offsets,
-            Optional<Group> group) {
-        this.thread = thread;
-        this.client = client;
-        this.retrier = retrier;
-        this.fetcher = fetcher;
-        this.offsets = offsets;
-        this.group = group;
-    }
-
-    static ClientLoop startLoop(ConsumerConfig config) {
-        return ClientLoop.shared(
-                "mini-kafka-consumer" + config.groupId.map(id -> "-" + id).orElse(""));
-    }
-
     /** {@code onGroupChange} is told about the membership, on the event loop. Takes ownership of {@code thread}. */
-    static Network start(
+    Network(
             ClientLoop thread,
             ConsumerConfig config,
             PollActivity activity,
             FetchInbox inbox,
             GroupMetrics metrics,
             Runnable onGroupChange) {
-        LongSupplier nanoClock = activity.nanoClock;
         EventLoop loop = thread.eventLoop();
         Backoff backoff = new Backoff(config.client.retryBackoffMs, config.client.retryBackoffMaxMs, new Random());
-        AtomicReference<Optional<Group>> notified = new AtomicReference<>(Optional.empty());
-        ClusterClient client = new ClusterClient(
-                config.client,
-                loop,
-                (method, params) -> notified.get().ifPresent(group -> group.onNotification(method, params)));
-        Retrier retrier = new Retrier(loop, backoff, nanoClock);
-        Leaders leaders = new Leaders(client);
-        Optional<Group> group = config.groupId.map(groupId -> {
+        this.thread = thread;
+        this.client = new ClusterClient(config.client, loop, this::onNotification);
+        this.retrier = new Retrier(loop, backoff, activity.nanoClock);
+        this.group = config.groupId.map(groupId -> {
             Coordinator coordinator = new Coordinator(client, groupId, loop);
             GroupMembership membership = new GroupMembership(config, coordinator, loop, backoff, activity, metrics);
             membership.start(onGroupChange);
@@ -81,11 +54,15 @@ final class Network implements AutoCloseable {
                     new SubscriptionResolver(client, loop, retrier, membership, config),
                     metrics);
         });
-        notified.set(group);
-        Fetcher fetcher = new Fetcher(client, leaders, loop, backoff, config, inbox);
-        OffsetClient offsets = new OffsetClient(
+        Leaders leaders = new Leaders(client);
+        this.fetcher = new Fetcher(client, leaders, loop, backoff, config, inbox);
+        this.offsets = new OffsetClient(
                 client, leaders, retrier, group.map(g -> g.coordinator), group.map(g -> g.membership), config);
-        return new Network(thread, client, retrier, fetcher, offsets, group);
+    }
+
+    static ClientLoop startLoop(ConsumerConfig config) {
+        return ClientLoop.shared(
+                "mini-kafka-consumer" + config.groupId.map(id -> "-" + id).orElse(""));
     }
 
     /** Runs tasks on the event loop, in the order of the calls. Does nothing after its end. */
@@ -141,6 +118,10 @@ final class Network implements AutoCloseable {
                 .awaitUninterruptibly(); // first, or it would log that the failing fetches are repeated
         client.close();
         thread.stop();
+    }
+
+    private void onNotification(String method, JsonObject params) {
+        group.ifPresent(member -> member.onNotification(method, params));
     }
 
     /** The parts that exist only with a group id. */

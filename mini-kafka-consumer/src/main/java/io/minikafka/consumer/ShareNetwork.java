@@ -29,33 +29,16 @@ final class ShareNetwork implements AutoCloseable {
     private final ShareMembership membership;
     private final ShareFetcher fetcher;
 
-    private ShareNetwork(
-            ClientLoop thread,
-            ClusterClient client,
-            ShareMembership membership,
-            ShareFetcher fetcher,
-            ShareMetrics metrics) {
-        this.metrics = metrics;
-        this.thread = thread;
-        this.client = client;
-        this.membership = membership;
-        this.fetcher = fetcher;
-    }
-
     /** Takes ownership of {@code thread}. */
-    static ShareNetwork start(ClientLoop thread, ShareConsumerConfig config, PollActivity activity) {
+    ShareNetwork(ClientLoop thread, ShareConsumerConfig config, PollActivity activity) {
         EventLoop loop = thread.eventLoop();
         Backoff backoff = new Backoff(config.client.retryBackoffMs, config.client.retryBackoffMaxMs, new Random());
-        ClusterClient client = new ClusterClient(config.client, loop, (method, params) -> {});
+        this.thread = thread;
+        this.client = new ClusterClient(config.client, loop, (method, params) -> {});
+        this.metrics = new ShareMetrics(new ClientMetrics(config.client.metrics, "kafka.consumer", config.metricsId));
         Coordinator coordinator = new Coordinator(client, config.groupId, loop);
-        ShareMetrics metrics =
-                new ShareMetrics(new ClientMetrics(config.client.metrics, "kafka.consumer", config.metricsId));
-        return new ShareNetwork(
-                thread,
-                client,
-                new ShareMembership(config, coordinator, loop, backoff, activity, metrics),
-                new ShareFetcher(config, client, loop, backoff, metrics),
-                metrics);
+        this.membership = new ShareMembership(config, coordinator, loop, backoff, activity, metrics);
+        this.fetcher = new ShareFetcher(config, client, loop, backoff, metrics);
     }
 
     /** Joins the group if necessary; then as {@link ShareFetcher#fetch}. Sends the accepts alone if no request can carry them at once. */
