@@ -9,6 +9,7 @@ import io.minikafka.common.QueueCount;
 import io.minikafka.common.QueueHeaders;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.DescribeQueues;
+import io.minikafka.common.api.QueueDefaults;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -17,8 +18,6 @@ import java.util.function.Predicate;
 
 /** A queue: a share group and its records. The group may be created later. Threads: any. */
 public final class TestQueue {
-    private static final String DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
-
     private final MiniKafka kafka;
     private final String id;
 
@@ -36,9 +35,9 @@ public final class TestQueue {
      */
     public TestQueue configure(String... namesAndValues) {
         Map<String, String> configs = TestSettings.pairs(namesAndValues);
-        String topic = configs.getOrDefault(DEAD_LETTER_TOPIC, "");
+        String topic = configs.getOrDefault(QueueDefaults.DEAD_LETTER_TOPIC, "");
         if (!topic.isEmpty() && kafka.broker().registry().partitionCount(topic) == 0) {
-            Topics.Spec spec = new Topics.Spec(topic, 1, 1, Map.of("errors.deadletterqueue.group.enable", "true"));
+            Topics.Spec spec = new Topics.Spec(topic, 1, 1, Map.of(QueueDefaults.TAKES_DEAD_LETTERS, "true"));
             Answers.await(kafka.broker().topics().create(Access.BROKER, spec));
         }
         GroupChanges.Request request = kafka.broker().state().groupChanges().by(Access.BROKER, TopicChanges.Mode.APPLY);
@@ -91,7 +90,7 @@ public final class TestQueue {
         return ConfigView.entries(
                         kafka.broker().state().configs().group(Access.BROKER, AclOperation.DESCRIBE_CONFIGS, id))
                 .stream()
-                .filter(config -> config.name.equals(DEAD_LETTER_TOPIC) && !config.value.isEmpty())
+                .filter(config -> config.name.equals(QueueDefaults.DEAD_LETTER_TOPIC) && !config.value.isEmpty())
                 .flatMap(config -> kafka.topic(config.value).records().stream())
                 .filter(letter -> id.equals(letter.headers().get(QueueHeaders.DEAD_GROUP)))
                 .toList();

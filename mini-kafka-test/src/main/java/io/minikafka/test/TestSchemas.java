@@ -2,14 +2,13 @@ package io.minikafka.test;
 
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.formats.FormatException;
+import io.minikafka.common.formats.RegistryHttpClient;
 import io.minikafka.common.formats.SchemaType;
 import io.minikafka.common.formats.WireFormat;
 import io.minikafka.common.record.Header;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.schema.Schema;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -38,8 +37,7 @@ final class TestSchemas {
 
     /** Returns the id. */
     int register(String subject, Schema schema) {
-        String path = "/subjects/"
-                + URLEncoder.encode(subject, StandardCharsets.UTF_8).replace("+", "%20") + "/versions";
+        String path = "/subjects/" + RegistryHttpClient.encoded(subject) + "/versions";
         JsonObject answer = broker.post(path, Json.text(schema));
         if (!answer.has("id")) {
             throw new IllegalStateException("the " + schema.type + " schema for subject " + subject + " is refused: "

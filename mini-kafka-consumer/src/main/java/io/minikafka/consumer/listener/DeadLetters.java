@@ -16,6 +16,7 @@ import io.minikafka.common.record.Header;
 import io.minikafka.common.record.Headers;
 import io.minikafka.common.record.RecordBatch;
 import io.minikafka.common.record.RecordBatchBuilder;
+import io.minikafka.common.rpc.RpcError;
 import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -128,9 +129,7 @@ final class DeadLetters<K extends @Nullable Object, V extends @Nullable Object>
     /** The dead letters of one partition stay together, and those of one key therefore in order. */
     private CompletableFuture<Void> send(Cluster cluster, int sourcePartition, ByteBuffer batch) {
         Cluster.Topic known = cluster.topic(topic).orElseThrow(this::noLeader);
-        known.error().ifPresent(error -> {
-            throw error.exception();
-        });
+        RpcError.throwIf(known.error());
         int partition = sourcePartition % Math.max(1, known.partitionCount());
         Produce.Request request = new Produce.Request(
                 Produce.ACKS_ALL,
@@ -141,9 +140,7 @@ final class DeadLetters<K extends @Nullable Object, V extends @Nullable Object>
                 .thenCompose(connection -> connection.call(request, Unpooled.wrappedBuffer(batch), timeout))
                 .thenAccept(reply -> {
                     try (reply) {
-                        reply.result().partitions.get(0).error.ifPresent(error -> {
-                            throw error.exception();
-                        });
+                        RpcError.throwIf(reply.result().partitions.get(0).error);
                     }
                 });
     }
