@@ -36,34 +36,6 @@ final class Codecs {
         return loaded.codec;
     }
 
-    /** The library that an application or an operator has to add, for messages. */
-    static String libraryOf(Compression compression) {
-        switch (compression) {
-            case SNAPPY:
-                return "org.xerial.snappy:snappy-java";
-            case LZ4:
-                return "at.yawk.lz4:lz4-java";
-            case ZSTD:
-                return "com.github.luben:zstd-jni";
-            default:
-                return "java.util.zip";
-        }
-    }
-
-    /** The name of the library's module. */
-    static String moduleOf(Compression compression) {
-        switch (compression) {
-            case SNAPPY:
-                return "org.xerial.snappy";
-            case LZ4:
-                return "org.lz4.java";
-            case ZSTD:
-                return "com.github.luben.zstd_jni";
-            default:
-                return "java.base";
-        }
-    }
-
     private static Loaded loaded(Compression compression) {
         switch (compression) {
             case GZIP:
@@ -93,7 +65,7 @@ final class Codecs {
 
         static Loaded withLibrary(Compression compression, String className, Supplier<Codec> constructor) {
             return by(() -> Codecs.class.getModule().isNamed()
-                    ? UnresolvedLibrary.codec(moduleOf(compression), className).orElseGet(constructor)
+                    ? UnresolvedLibrary.codec(compression.module, className).orElseGet(constructor)
                     : constructor.get());
         }
 

@@ -5,32 +5,37 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.Arrays;
 import java.util.Locale;
-import java.util.stream.Collectors;
 
 /**
  * The compression type of a batch: bits 0 to 2 of its attributes. Numbers, names and levels are the same as in Kafka.
  * Java includes gzip; each other codec needs a library, which is loaded at its first use.
  */
 public enum Compression {
-    NONE(0),
-    GZIP(1, 1, 9, -1),
-    SNAPPY(2),
-    LZ4(3, 1, 17, 9),
-    ZSTD(4, -131_072, 22, 3);
+    NONE(0, "", ""),
+    GZIP(1, "java.util.zip", "java.base", 1, 9, -1),
+    SNAPPY(2, "org.xerial.snappy:snappy-java", "org.xerial.snappy"),
+    LZ4(3, "at.yawk.lz4:lz4-java", "org.lz4.java", 1, 17, 9),
+    ZSTD(4, "com.github.luben:zstd-jni", "com.github.luben.zstd_jni", -131_072, 22, 3);
 
     private static final Compression[] BY_ID = values();
 
+    /** The name of the library's module. */
+    final String module;
+
     private final int id;
+    private final String library; // what an application or an operator has to add, for messages
     private final int minLevel;
     private final int maxLevel;
     private final int defaultLevel;
 
-    Compression(int id) {
-        this(id, 0, 0, 0);
+    Compression(int id, String library, String module) {
+        this(id, library, module, 0, 0, 0);
     }
 
-    Compression(int id, int minLevel, int maxLevel, int defaultLevel) {
+    Compression(int id, String library, String module, int minLevel, int maxLevel, int defaultLevel) {
         this.id = id;
+        this.library = library;
+        this.module = module;
         this.minLevel = minLevel;
         this.maxLevel = maxLevel;
         this.defaultLevel = defaultLevel;
@@ -110,11 +115,11 @@ public enum Compression {
 
     BrokerException unusable(Throwable cause, String knownAdvice) {
         String advice = knownAdvice.isEmpty() && Compression.class.getModule().isNamed()
-                ? "; put it on the module path and pass --add-modules " + Codecs.moduleOf(this)
+                ? "; put it on the module path and pass --add-modules " + module
                 : knownAdvice;
         return new BrokerException(
                 ErrorCode.UNSUPPORTED_COMPRESSION_TYPE,
-                "compression " + configName() + " cannot be used here: its library " + Codecs.libraryOf(this)
+                "compression " + configName() + " cannot be used here: its library " + library
                         + " is missing or does not work: " + cause + advice,
                 cause);
     }
@@ -122,7 +127,6 @@ public enum Compression {
     private static BrokerException unknown(String what) {
         return new BrokerException(
                 ErrorCode.UNSUPPORTED_COMPRESSION_TYPE,
-                "compression " + what + " is not supported; supported are "
-                        + Arrays.stream(BY_ID).map(Compression::configName).collect(Collectors.joining(", ")));
+                "compression " + what + " is not supported; supported are " + String.join(", ", configNames()));
     }
 }

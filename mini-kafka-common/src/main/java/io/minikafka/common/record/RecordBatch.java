@@ -270,12 +270,12 @@ public final class RecordBatch {
      * the CRC.
      */
     public RecordCursor records(InflateBudget budget) {
-        return RecordCursor.reading(this, budget);
+        return new RecordCursor(this, budget, RecordInput.Window.WHOLE_RECORDS);
     }
 
     /** The same for offsets and timestamps only. This cursor holds a few KiB, however large a record is. */
     public RecordCursor recordsWithoutContent(InflateBudget budget) {
-        return RecordCursor.walking(this, budget);
+        return new RecordCursor(this, budget, RecordInput.Window.SMALL);
     }
 
     /** Returns a new buffer over the bytes of the header. */

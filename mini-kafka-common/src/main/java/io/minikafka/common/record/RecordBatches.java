@@ -21,31 +21,23 @@ public final class RecordBatches implements Iterable<RecordBatch> {
 
     @Override
     public Iterator<RecordBatch> iterator() {
-        return new BatchIterator(buffer);
-    }
+        return new Iterator<>() {
+            private int position = buffer.position();
 
-    private static final class BatchIterator implements Iterator<RecordBatch> {
-        private final ByteBuffer buffer;
-        private int position;
-
-        BatchIterator(ByteBuffer buffer) {
-            this.buffer = buffer;
-            this.position = buffer.position();
-        }
-
-        @Override
-        public boolean hasNext() {
-            return position < buffer.limit();
-        }
-
-        @Override
-        public RecordBatch next() {
-            if (!hasNext()) {
-                throw new NoSuchElementException("the buffer ends at " + position);
+            @Override
+            public boolean hasNext() {
+                return position < buffer.limit();
             }
-            RecordBatch batch = RecordBatch.at(buffer, position);
-            position += batch.sizeInBytes();
-            return batch;
-        }
+
+            @Override
+            public RecordBatch next() {
+                if (!hasNext()) {
+                    throw new NoSuchElementException("the buffer ends at " + position);
+                }
+                RecordBatch batch = RecordBatch.at(buffer, position);
+                position += batch.sizeInBytes();
+                return batch;
+            }
+        };
     }
 }

@@ -38,28 +38,15 @@ public final class RecordCursor implements AutoCloseable {
     private int headersAt;
     private int headerCount;
 
-    private RecordCursor(RecordBatch batch, RecordInput input) {
-        this.input = input;
+    /** Only with {@link RecordInput.Window#WHOLE_RECORDS} can the cursor return keys, values and headers. */
+    RecordCursor(RecordBatch batch, InflateBudget budget, RecordInput.Window window) {
+        this.input = new RecordInput(batch, budget, window);
         this.baseOffset = batch.baseOffset();
         this.lastOffsetDelta = batch.lastOffsetDelta();
         this.baseTimestamp = batch.baseTimestamp();
         this.logAppendTime = batch.timestampType() == TimestampType.LOG_APPEND_TIME;
         this.maxTimestamp = batch.maxTimestamp();
         this.left = batch.recordCount();
-    }
-
-    static RecordCursor reading(RecordBatch batch, InflateBudget budget) {
-        return new RecordCursor(batch, new RecordInput(batch, budget, RecordInput.Window.WHOLE_RECORDS));
-    }
-
-    /** Returns a cursor that holds a few KiB, whatever the size of a record. It cannot return keys, values or headers. */
-    static RecordCursor walking(RecordBatch batch, InflateBudget budget) {
-        return new RecordCursor(batch, new RecordInput(batch, budget, RecordInput.Window.SMALL));
-    }
-
-    /** As {@link #walking}, and faster for a caller that reads all records. */
-    static RecordCursor validating(RecordBatch batch, InflateBudget budget) {
-        return new RecordCursor(batch, new RecordInput(batch, budget, RecordInput.Window.BLOCKS));
     }
 
     /** Moves to the next record. Returns false after the last one. */

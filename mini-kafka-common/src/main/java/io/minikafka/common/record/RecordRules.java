@@ -3,6 +3,7 @@ package io.minikafka.common.record;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.error.ErrorDetail;
 import io.minikafka.common.record.RecordErrorsException.RecordError;
+import io.minikafka.common.record.RecordInput.Window;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,7 +63,7 @@ public final class RecordRules {
 
     /** Without a {@link Check}, the cursor holds no whole record of a compressed batch. */
     RecordCursor cursor(RecordBatch batch, InflateBudget budget) {
-        return readContent() ? RecordCursor.reading(batch, budget) : RecordCursor.validating(batch, budget);
+        return new RecordCursor(batch, budget, readContent() ? Window.WHOLE_RECORDS : Window.BLOCKS);
     }
 
     boolean allow(RecordCursor record) {

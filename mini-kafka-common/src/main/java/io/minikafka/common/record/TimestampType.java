@@ -7,10 +7,8 @@ public enum TimestampType {
     /** All records have the time at which the broker appended the batch. It is stored as the maximum timestamp. */
     LOG_APPEND_TIME;
 
-    private static final int LOG_APPEND_TIME_BIT = 0x08;
-
     /** Returns the type from the attributes of a batch. */
     public static TimestampType ofAttributes(int attributes) {
-        return (attributes & LOG_APPEND_TIME_BIT) == 0 ? CREATE_TIME : LOG_APPEND_TIME;
+        return (attributes & RecordBatch.LOG_APPEND_TIME_BIT) == 0 ? CREATE_TIME : LOG_APPEND_TIME;
     }
 }
