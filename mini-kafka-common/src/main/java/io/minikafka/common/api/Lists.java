@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -196,12 +197,7 @@ public final class Lists {
 
     /** Reads an object whose fields are strings. Returns an empty map if the field is absent. */
     static Map<String, String> readTexts(JsonObject in, String name) {
-        Map<String, String> texts = new HashMap<>();
-        if (in.has(name)) {
-            JsonObject object = in.object(name);
-            object.names().forEach(key -> texts.put(key, object.string(key)));
-        }
-        return texts;
+        return readMap(in, name, JsonObject::string);
     }
 
     static void writeNumbers(JsonGenerator out, String name, Map<String, Double> numbers) throws IOException {
@@ -214,12 +210,15 @@ public final class Lists {
 
     /** Reads an object whose fields are numbers. Returns an empty map if the field is absent. */
     static Map<String, Double> readNumbers(JsonObject in, String name) {
-        Map<String, Double> numbers = new HashMap<>();
-        if (in.has(name)) {
-            JsonObject object = in.object(name);
-            object.names().forEach(key -> numbers.put(key, object.float64(key)));
-        }
-        return numbers;
+        return readMap(in, name, JsonObject::float64);
+    }
+
+    /** Reads each field of an object with {@code reader}. Returns an empty map if the object is absent. */
+    static <V> Map<String, V> readMap(JsonObject in, String name, BiFunction<JsonObject, String, V> reader) {
+        JsonObject object = in.has(name) ? in.object(name) : JsonObject.EMPTY;
+        Map<String, V> values = new HashMap<>();
+        object.names().forEach(key -> values.put(key, reader.apply(object, key)));
+        return values;
     }
 
     static TopicPartition readPartition(JsonObject in) {

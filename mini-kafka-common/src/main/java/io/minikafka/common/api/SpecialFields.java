@@ -172,10 +172,7 @@ final class SpecialFields {
     }
 
     static Map<String, List<String>> readSubjectTopics(JsonObject in) {
-        Map<String, List<String>> topics = new HashMap<>();
-        JsonObject bySubject = in.has("topics") ? in.object("topics") : JsonObject.EMPTY;
-        bySubject.names().forEach(subject -> topics.put(subject, bySubject.strings(subject)));
-        return topics;
+        return Lists.readMap(in, "topics", JsonObject::strings);
     }
 
     static void writeSubjectTopics(JsonGenerator out, Map<String, List<String>> topics) throws IOException {

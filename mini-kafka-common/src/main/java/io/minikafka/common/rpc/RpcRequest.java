@@ -1,14 +1,11 @@
 package io.minikafka.common.rpc;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.netty.buffer.ByteBuf;
 import java.io.ByteArrayInputStream;
-import java.io.IOException;
 import java.io.InputStream;
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 
@@ -87,8 +84,7 @@ public final class RpcRequest {
 
     /** A request that the broker has made of one in another protocol. */
     public static RpcRequest of(RpcCall<?> call) {
-        byte[] text = Json.text(call).getBytes(StandardCharsets.UTF_8);
-        JsonObject params = Json.readTrustedObject("params", new ByteArrayInputStream(text));
+        JsonObject params = Json.readTrustedObject("params", new ByteArrayInputStream(Json.bytes(call)));
         return new RpcRequest(RpcId.NULL, call.methodName(), JsonObject.EMPTY.with("params", params));
     }
 
@@ -140,23 +136,20 @@ public final class RpcRequest {
 
     /** A request's envelope; without an id it is a notification. */
     static Json.Writer envelope(Optional<RpcId> id, String method, Json.Writer params) {
-        return out -> writeEnvelope(out, id, method, params);
-    }
-
-    private static void writeEnvelope(JsonGenerator out, Optional<RpcId> id, String method, Json.Writer params)
-            throws IOException {
-        out.writeStartObject();
-        out.writeFieldName(EnvelopeNames.JSONRPC);
-        out.writeString(EnvelopeNames.VERSION);
-        if (id.isPresent()) {
-            out.writeFieldName(EnvelopeNames.ID);
-            id.get().writeTo(out);
-        }
-        out.writeFieldName(EnvelopeNames.METHOD);
-        out.writeString(method);
-        out.writeFieldName(EnvelopeNames.PARAMS);
-        params.writeTo(out);
-        out.writeEndObject();
+        return out -> {
+            out.writeStartObject();
+            out.writeFieldName(EnvelopeNames.JSONRPC);
+            out.writeString(EnvelopeNames.VERSION);
+            if (id.isPresent()) {
+                out.writeFieldName(EnvelopeNames.ID);
+                id.get().writeTo(out);
+            }
+            out.writeFieldName(EnvelopeNames.METHOD);
+            out.writeString(method);
+            out.writeFieldName(EnvelopeNames.PARAMS);
+            params.writeTo(out);
+            out.writeEndObject();
+        };
     }
 
     /** What a broker tells without being asked. */

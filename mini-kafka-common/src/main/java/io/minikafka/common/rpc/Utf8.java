@@ -4,7 +4,6 @@ import io.minikafka.common.error.BrokerException;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
@@ -16,10 +15,7 @@ final class Utf8 {
 
     static byte[] encode(String text, Supplier<BrokerException> onUnpairedSurrogate) {
         try {
-            ByteBuffer bytes = StandardCharsets.UTF_8
-                    .newEncoder()
-                    .onMalformedInput(CodingErrorAction.REPORT)
-                    .encode(CharBuffer.wrap(text));
+            ByteBuffer bytes = StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(text));
             byte[] result = new byte[bytes.remaining()];
             bytes.get(result);
             return result;
