@@ -19,96 +19,70 @@ import io.minikafka.common.api.TopicOutcomes;
 import io.minikafka.common.api.TxnOffsetCommit;
 import io.minikafka.common.rpc.RpcError;
 import io.minikafka.wire.message.MetadataResponse;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
 /** Results in which each element of the request has failed. Kafka's messages make most of theirs themselves. Immutable. */
 final class FailedResults {
-    private static final Map<Class<?>, Failure<?>> BY_REQUEST = new HashMap<>();
-
-    @FunctionalInterface
-    private interface Failure<Q> {
-        ApiMessage of(Q request, Optional<RpcError> error);
-    }
-
-    static {
-        add(
-                Produce.Request.class,
-                (request, error) -> new Produce.Result(each(request.partitions, asked -> {
-                    int partition = asked.partition == Produce.ANY_PARTITION ? -1 : asked.partition;
-                    return new Produce.Written(new TopicPartition(asked.topic, partition), -1, 0, -1, error);
-                })));
-        add(
-                Fetch.Request.class,
-                (request, error) -> new Fetch.Result(each(
-                        request.partitions,
-                        asked -> Fetch.Records.failed(
-                                asked.partition, Fetch.Offsets.UNKNOWN, request.json, error.orElseThrow()))));
-        add(
-                ListOffsets.Request.class,
-                (request, error) -> new ListOffsets.Result(each(
-                        request.partitions,
-                        asked -> new ListOffsets.Found(asked.partition, Optional.empty(), -1, -1, error))));
-        add(
-                OffsetCommit.Request.class,
-                (request, error) -> new OffsetCommit.Result(
-                        each(request.partitions, asked -> new OffsetCommit.Committed(asked.partition, error))));
-        add(
-                TxnOffsetCommit.Request.class,
-                (request, error) -> new OffsetCommit.Result(
-                        each(request.offsets.partitions, asked -> new OffsetCommit.Committed(asked.partition, error))));
-        add(
-                AlterOffsets.Request.class,
-                (request, error) -> new AlterOffsets.Result(
-                        each(request.partitions, asked -> new AlterOffsets.Moved(asked.partition, -1, -1, error))));
-        add(
-                DeleteRecords.Request.class,
-                (request, error) -> new DeleteRecords.Result(
-                        each(request.partitions, asked -> new DeleteRecords.Deleted(asked.partition, -1, error))));
-        add(
-                CreateTopics.Request.class,
-                (request, error) -> new CreateTopics.Result(
-                        each(request.topics, asked -> new CreateTopics.Created(asked.name, error))));
-        add(
-                DeleteTopics.Request.class,
-                (request, error) -> new TopicOutcomes(each(request.topics, asked -> new NamedOutcome(asked, error))));
-        add(
-                CreatePartitions.Request.class,
-                (request, error) ->
-                        new TopicOutcomes(each(request.topics, asked -> new NamedOutcome(asked.name, error))));
-        add(
-                AlterConfigs.Request.class,
-                (request, error) -> new AlterConfigs.Result(
-                        each(request.topics, asked -> new NamedOutcome(asked.name, error)),
-                        each(
-                                request.brokers,
-                                asked -> new NamedOutcome(
-                                        asked.id.isPresent() ? Integer.toString(asked.id.getAsInt()) : "", error)),
-                        each(request.groups, asked -> new NamedOutcome(asked.name, error))));
-        add(
-                DeleteGroups.Request.class,
-                (request, error) ->
-                        new DeleteGroups.Result(each(request.groups, asked -> new DeleteGroups.Deleted(asked, error))));
-    }
-
     private FailedResults() {}
 
-    private static <Q> void add(Class<Q> request, Failure<Q> failure) {
-        BY_REQUEST.put(request, failure);
+    /** The result of a request of any protocol; empty if it has to fail as a whole. */
+    static Optional<ApiMessage> of(Object request, RpcError failure) {
+        Optional<RpcError> error = Optional.of(failure);
+        ApiMessage result = switch (request) {
+            case Produce.Request produce ->
+                new Produce.Result(each(produce.partitions, asked -> {
+                    int partition = asked.partition == Produce.ANY_PARTITION ? -1 : asked.partition;
+                    return new Produce.Written(new TopicPartition(asked.topic, partition), -1, 0, -1, error);
+                }));
+            case Fetch.Request fetch ->
+                new Fetch.Result(each(
+                        fetch.partitions,
+                        asked -> Fetch.Records.failed(asked.partition, Fetch.Offsets.UNKNOWN, fetch.json, failure)));
+            case ListOffsets.Request list ->
+                new ListOffsets.Result(each(
+                        list.partitions,
+                        asked -> new ListOffsets.Found(asked.partition, Optional.empty(), -1, -1, error)));
+            case OffsetCommit.Request commit -> ofCommit(commit, error);
+            case TxnOffsetCommit.Request commit -> ofCommit(commit.offsets, error);
+            case AlterOffsets.Request alter ->
+                new AlterOffsets.Result(
+                        each(alter.partitions, asked -> new AlterOffsets.Moved(asked.partition, -1, -1, error)));
+            case DeleteRecords.Request delete ->
+                new DeleteRecords.Result(
+                        each(delete.partitions, asked -> new DeleteRecords.Deleted(asked.partition, -1, error)));
+            case CreateTopics.Request create ->
+                new CreateTopics.Result(each(create.topics, asked -> new CreateTopics.Created(asked.name, error)));
+            case DeleteTopics.Request delete ->
+                new TopicOutcomes(each(delete.topics, asked -> new NamedOutcome(asked, error)));
+            case CreatePartitions.Request create ->
+                new TopicOutcomes(each(create.topics, asked -> new NamedOutcome(asked.name, error)));
+            case AlterConfigs.Request alter -> ofConfigs(alter, error);
+            case DeleteGroups.Request delete ->
+                new DeleteGroups.Result(each(delete.groups, asked -> new DeleteGroups.Deleted(asked, error)));
+            default -> null;
+        };
+        return Optional.ofNullable(result);
+    }
+
+    private static ApiMessage ofCommit(OffsetCommit.Request request, Optional<RpcError> error) {
+        return new OffsetCommit.Result(
+                each(request.partitions, asked -> new OffsetCommit.Committed(asked.partition, error)));
+    }
+
+    private static ApiMessage ofConfigs(AlterConfigs.Request request, Optional<RpcError> error) {
+        return new AlterConfigs.Result(
+                each(request.topics, asked -> new NamedOutcome(asked.name, error)),
+                each(
+                        request.brokers,
+                        asked -> new NamedOutcome(
+                                asked.id.isPresent() ? Integer.toString(asked.id.getAsInt()) : "", error)),
+                each(request.groups, asked -> new NamedOutcome(asked.name, error)));
     }
 
     private static <E, T> List<T> each(List<E> elements, Function<E, T> failed) {
         return elements.stream().map(failed).toList();
-    }
-
-    /** The result of a request of any protocol; empty if it has to fail as a whole. */
-    @SuppressWarnings("unchecked") // add has seen that both are of one class
-    static <Q> Optional<ApiMessage> of(Q request, RpcError error) {
-        return Optional.ofNullable((Failure<Q>) BY_REQUEST.get(request.getClass()))
-                .map(failure -> failure.of(request, Optional.of(error)));
     }
 
     /** The metadata in {@code answer}, of either protocol, with an error in place of the partitions of each topic. */

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
@@ -60,24 +61,35 @@ record HitRequest<R>(Object request, Exchange<R> exchange, Consumer<Exchange<R>>
     }
 
     /** Serves a request whose result has no records, and answers what {@code onResult} returns. */
+    @SuppressWarnings("unchecked") // the same class
     private void serve(UnaryOperator<Object> onResult, Consumer<ErrorCode> onError) {
+        intercept(
+                (result, regions) -> exchange.reply((R) onResult.apply(result)),
+                failure -> {
+                    onError.accept(failure.code());
+                    exchange.fail(failure);
+                },
+                exchange::abandon);
+    }
+
+    /** Serves the request, and passes the outcome to one of these in place of the client. {@code onResult} owns the regions. */
+    private void intercept(
+            BiConsumer<R, List<LogRegion>> onResult, Consumer<BrokerException> onError, Runnable onNone) {
         handler.accept(exchange.answeredTo(new Responder<>() {
             @Override
-            @SuppressWarnings("unchecked") // the same class
             public Optional<ErrorCode> result(R result, List<LogRegion> regions) {
-                exchange.reply((R) onResult.apply(result));
+                onResult.accept(result, regions);
                 return Optional.empty();
             }
 
             @Override
             public void error(BrokerException failure) {
-                onError.accept(failure.code());
-                exchange.fail(failure);
+                onError.accept(failure);
             }
 
             @Override
             public void none() {
-                exchange.abandon();
+                onNone.run();
             }
         }));
     }
@@ -90,60 +102,35 @@ record HitRequest<R>(Object request, Exchange<R> exchange, Consumer<Exchange<R>>
 
     /** Serves the request, and closes the connection in place of the answer. */
     void loseAnswer() {
-        handler.accept(exchange.answeredTo(inPlaceOfAnswer(this::disconnect)));
+        serveWithoutAnswer(this::disconnect);
     }
 
     /** Serves the request twice. The client gets the second answer, as after a retry. */
     void repeat() {
-        handler.accept(exchange.answeredTo(inPlaceOfAnswer(() -> {})));
+        serveWithoutAnswer(() -> {});
         handler.accept(exchange);
     }
 
-    private Responder<R> inPlaceOfAnswer(Runnable action) {
-        return new Responder<>() {
-            @Override
-            public Optional<ErrorCode> result(R result, List<LogRegion> regions) {
-                regions.forEach(LogRegion::close);
-                action.run();
-                return Optional.empty();
-            }
-
-            @Override
-            public void error(BrokerException failure) {
-                action.run();
-            }
-
-            @Override
-            public void none() {
-                action.run();
-            }
-        };
+    private void serveWithoutAnswer(Runnable instead) {
+        intercept(
+                (result, regions) -> {
+                    regions.forEach(LogRegion::close);
+                    instead.run();
+                },
+                failure -> instead.run(),
+                instead);
     }
 
     /** Serves the request at once, so that those after it keep their order, and answers later. */
     void delay(Duration delay) {
-        handler.accept(exchange.answeredTo(new Responder<>() {
-            @Override
-            public Optional<ErrorCode> result(R result, List<LogRegion> regions) {
-                later(() -> exchange.reply(result, regions));
-                return Optional.empty();
-            }
-
-            @Override
-            public void error(BrokerException failure) {
-                later(() -> exchange.fail(failure));
-            }
-
-            @Override
-            public void none() {
-                exchange.abandon();
-            }
-
-            private void later(Runnable answer) {
-                Runnable held = held().hold(exchange.client(), answer);
-                exchange.client().channel().eventLoop().schedule(held, delay.toMillis(), TimeUnit.MILLISECONDS);
-            }
-        }));
+        Consumer<Runnable> later = answer -> {
+            Runnable release = held.hold(exchange.client(), answer);
+            exchange.client().channel().eventLoop().schedule(release, delay.toMillis(), TimeUnit.MILLISECONDS);
+        };
+        intercept(
+                (result, regions) -> later.accept(() -> exchange.reply(result, regions)),
+                failure -> later.accept(() -> exchange.fail(failure)),
+                exchange::abandon);
     }
 
     /** Answers a heartbeat as if nothing had changed, and does not tell the group of it. */
