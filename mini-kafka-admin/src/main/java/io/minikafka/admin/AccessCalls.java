@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
 
 /** The requests about ACLs and quotas. Any broker answers them. For any thread. */
 final class AccessCalls {
@@ -50,8 +49,7 @@ final class AccessCalls {
 
     CompletableFuture<List<ClientQuotas>> quotas() {
         return calls.call("listing quotas", new DescribeQuotas.Request())
-                .thenApply(result ->
-                        result.quotas.stream().map(ClientQuotas::new).collect(Collectors.toUnmodifiableList()));
+                .thenApply(result -> Values.list(result.quotas, ClientQuotas::new));
     }
 
     CompletableFuture<Void> alterQuotas(

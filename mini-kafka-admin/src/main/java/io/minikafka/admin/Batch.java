@@ -46,14 +46,10 @@ final class Batch<K, E, V> {
         private final V value;
         private final Optional<RpcError> error;
 
-        private Outcome(V value, Optional<RpcError> error) {
+        /** {@code value} is ignored if there is an error. */
+        Outcome(V value, Optional<RpcError> error) {
             this.value = value;
             this.error = error;
-        }
-
-        /** {@code value} is ignored if there is an error. */
-        static <V> Outcome<V> of(V value, Optional<RpcError> error) {
-            return new Outcome<>(value, error);
         }
     }
 

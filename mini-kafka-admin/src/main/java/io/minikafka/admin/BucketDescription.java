@@ -28,12 +28,12 @@ public final class BucketDescription {
 
     /** A restore has everything that was committed before this time. Empty if the broker does not know it yet. */
     public Optional<Instant> savedUpTo() {
-        return time(result.savedUpToMs);
+        return Values.time(result.savedUpToMs);
     }
 
     /** The time of the oldest restore point that is kept. Empty if the broker does not know it yet. */
     public Optional<Instant> restorableFrom() {
-        return time(result.restorableFromMs);
+        return Values.time(result.restorableFromMs);
     }
 
     /** For how long changes may have been unsaved. Zero if the broker found no changes when it last looked. */
@@ -63,7 +63,7 @@ public final class BucketDescription {
 
     /** When the broker last finished reading the backup back. Empty if it never has. */
     public Optional<Instant> verifiedAt() {
-        return time(result.verifiedMs);
+        return Values.time(result.verifiedMs);
     }
 
     /** How many missing or damaged objects that verification found. {@link #faults} names those that could not be uploaded again. */
@@ -76,9 +76,5 @@ public final class BucketDescription {
         return url() + ": " + bytes() + " bytes, saved up to "
                 + savedUpTo().map(Instant::toString).orElse("an unknown time") + ", faults " + faults() + ", warnings "
                 + warnings();
-    }
-
-    private static Optional<Instant> time(long epochMs) {
-        return epochMs < 0 ? Optional.empty() : Optional.of(Instant.ofEpochMilli(epochMs));
     }
 }

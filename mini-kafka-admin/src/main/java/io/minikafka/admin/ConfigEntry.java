@@ -34,12 +34,7 @@ public final class ConfigEntry {
         }
 
         static Source of(String wireName) {
-            for (Source source : values()) {
-                if (source.wireName.equals(wireName)) {
-                    return source;
-                }
-            }
-            return UNKNOWN;
+            return Values.constant(values(), source -> source.wireName.equals(wireName), UNKNOWN);
         }
     }
 

@@ -3,7 +3,6 @@ package io.minikafka.admin;
 import io.minikafka.common.api.DescribeGroups;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** The state of a group at one moment: members, assignment, offsets and lag. Immutable. */
 public final class GroupDescription {
@@ -16,9 +15,9 @@ public final class GroupDescription {
 
     GroupDescription(DescribeGroups.Group told) {
         this.told = told;
-        this.members = told.members.stream().map(GroupMember::new).collect(Collectors.toUnmodifiableList());
-        this.partitions = told.partitions.stream().map(GroupPartition::new).collect(Collectors.toUnmodifiableList());
-        this.rebalances = told.rebalances.stream().map(Rebalance::new).collect(Collectors.toUnmodifiableList());
+        this.members = Values.list(told.members, GroupMember::new);
+        this.partitions = Values.list(told.partitions, GroupPartition::new);
+        this.rebalances = Values.list(told.rebalances, Rebalance::new);
         this.streams = told.streams.map(StreamsDescription::new);
         this.verdict = told.verdict.map(GroupVerdict::new);
     }

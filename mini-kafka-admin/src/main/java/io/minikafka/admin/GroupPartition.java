@@ -25,7 +25,7 @@ public final class GroupPartition {
 
     /** The offset of the next record to read; empty without a commit. */
     public OptionalLong committedOffset() {
-        return told.committedOffset < 0 ? OptionalLong.empty() : OptionalLong.of(told.committedOffset);
+        return Values.offset(told.committedOffset);
     }
 
     /** The offset after the last record that consumers can read. */

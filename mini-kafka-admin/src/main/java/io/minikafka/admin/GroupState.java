@@ -20,11 +20,7 @@ public enum GroupState {
     NOT_READY;
 
     static GroupState of(String wireName) {
-        for (GroupState state : values()) {
-            if (state.name().toLowerCase(Locale.ROOT).equals(wireName)) {
-                return state;
-            }
-        }
-        return UNKNOWN;
+        return Values.constant(
+                values(), state -> state.name().toLowerCase(Locale.ROOT).equals(wireName), UNKNOWN);
     }
 }

@@ -14,11 +14,6 @@ public enum GroupType {
     STREAMS;
 
     static GroupType of(String wireName) {
-        for (GroupType type : values()) {
-            if (type.name().equalsIgnoreCase(wireName)) {
-                return type;
-            }
-        }
-        return UNKNOWN;
+        return Values.constant(values(), type -> type.name().equalsIgnoreCase(wireName), UNKNOWN);
     }
 }

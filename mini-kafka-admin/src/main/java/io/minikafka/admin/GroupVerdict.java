@@ -4,12 +4,10 @@ import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.DescribeGroups;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
-import java.util.stream.Collectors;
 
 /** Whether a group keeps up with its topics, and why not. Immutable. */
 public final class GroupVerdict {
@@ -39,10 +37,7 @@ public final class GroupVerdict {
         IDLE;
 
         static Kind of(String code) {
-            return Arrays.stream(values())
-                    .filter(kind -> kind.name().equalsIgnoreCase(code))
-                    .findAny()
-                    .orElse(UNKNOWN);
+            return Values.constant(values(), kind -> kind.name().equalsIgnoreCase(code), UNKNOWN);
         }
     }
 
@@ -66,12 +61,12 @@ public final class GroupVerdict {
 
         /** The offset of the first unread record, if it is known. */
         public OptionalLong offset() {
-            return told.offset < 0 ? OptionalLong.empty() : OptionalLong.of(told.offset);
+            return Values.offset(told.offset);
         }
 
         /** For a stall or a missing commit, since when the group's current coordinator has seen that record wait. */
         public Optional<Instant> since() {
-            return told.sinceMs < 0 ? Optional.empty() : Optional.of(Instant.ofEpochMilli(told.sinceMs));
+            return Values.time(told.sinceMs);
         }
 
         @Override
@@ -118,7 +113,7 @@ public final class GroupVerdict {
 
     /** The most urgent come first. */
     public List<Problem> problems() {
-        return told.problems.stream().map(Problem::new).collect(Collectors.toUnmodifiableList());
+        return Values.list(told.problems, Problem::new);
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.minikafka.admin;
 import io.minikafka.common.api.DescribeLogDirs;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** The log of one partition. Immutable. */
 public final class LogDescription {
@@ -12,7 +11,7 @@ public final class LogDescription {
 
     LogDescription(DescribeLogDirs.Partition told) {
         this.told = told;
-        this.losses = told.losses.stream().map(LossDescription::new).collect(Collectors.toUnmodifiableList());
+        this.losses = Values.list(told.losses, LossDescription::new);
     }
 
     /** The offset of the first record. */

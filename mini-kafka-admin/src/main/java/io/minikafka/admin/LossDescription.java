@@ -23,26 +23,22 @@ public final class LossDescription {
 
     /** The first offset that is affected; empty if it is not known. */
     public OptionalLong firstOffset() {
-        return known(told.firstOffset);
+        return Values.offset(told.firstOffset);
     }
 
     /** The offset after the last one that is affected; empty if it is not known. */
     public OptionalLong endOffset() {
-        return known(told.endOffset);
+        return Values.offset(told.endOffset);
     }
 
     /** When the broker found the loss. Empty for a {@code gap}, which each start finds again. */
     public Optional<Instant> time() {
-        return told.timeMs < 0 ? Optional.empty() : Optional.of(Instant.ofEpochMilli(told.timeMs));
+        return Values.time(told.timeMs);
     }
 
     /** A text for people. */
     public String description() {
         return told.description;
-    }
-
-    private static OptionalLong known(long offset) {
-        return offset < 0 ? OptionalLong.empty() : OptionalLong.of(offset);
     }
 
     @Override

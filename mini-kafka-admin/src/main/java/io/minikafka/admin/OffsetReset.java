@@ -11,7 +11,7 @@ public final class OffsetReset {
     private final long newOffset;
 
     OffsetReset(long oldOffset, long newOffset) {
-        this.oldOffset = oldOffset < 0 ? OptionalLong.empty() : OptionalLong.of(oldOffset);
+        this.oldOffset = Values.offset(oldOffset);
         this.newOffset = newOffset;
     }
 

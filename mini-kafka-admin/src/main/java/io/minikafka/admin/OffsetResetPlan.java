@@ -49,8 +49,7 @@ final class OffsetResetPlan {
     }
 
     private CompletableFuture<List<Outcome<OffsetReset>>> apply(List<AlterOffsets.Partition> elements) {
-        return send(elements.stream().map(this::absolute).collect(Collectors.toUnmodifiableList()), Execution.APPLY)
-                .thenApply(this::resets);
+        return send(Values.list(elements, this::absolute), Execution.APPLY).thenApply(this::resets);
     }
 
     /** A shift that has failed is sent again, so that the broker returns its error. */

@@ -37,9 +37,7 @@ public final class ProducerState {
 
     /** The first offset of the open transaction; empty if none is open. */
     public OptionalLong currentTransactionStartOffset() {
-        return producer.currentTxnStartOffset < 0
-                ? OptionalLong.empty()
-                : OptionalLong.of(producer.currentTxnStartOffset);
+        return Values.offset(producer.currentTxnStartOffset);
     }
 
     @Override

@@ -5,7 +5,6 @@ import io.minikafka.common.api.DescribeGroups;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** A change of the assignment in a group, and its cause. Immutable. */
 public final class Rebalance {
@@ -14,7 +13,7 @@ public final class Rebalance {
 
     Rebalance(DescribeGroups.Rebalance told) {
         this.told = told;
-        this.moves = told.partitions.stream().map(Move::new).collect(Collectors.toUnmodifiableList());
+        this.moves = Values.list(told.partitions, Move::new);
     }
 
     /** By the broker's clock. */

@@ -86,9 +86,7 @@ final class Routes {
                     .map(id -> unlessSingle(view, () -> cluster.connection(id))
                             .thenCompose(broker -> cluster.call(broker, request)))
                     .collect(Collectors.toUnmodifiableList());
-            return allOf(answers)
-                    .thenApply(done ->
-                            answers.stream().map(CompletableFuture::join).collect(Collectors.toUnmodifiableList()));
+            return allOf(answers).thenApply(done -> Values.list(answers, CompletableFuture::join));
         });
     }
 
@@ -148,8 +146,7 @@ final class Routes {
         }
         return allOf(found).thenCompose(none -> {
             List<CompletableFuture<Void>> answers = new ArrayList<>();
-            byBroker.forEach((broker, places) -> answers.add(question.ask(
-                            broker, places.stream().map(elements::get).collect(Collectors.toUnmodifiableList()))
+            byBroker.forEach((broker, places) -> answers.add(question.ask(broker, Values.list(places, elements::get))
                     .handle((told, failure) -> {
                         for (int i = 0; i < places.size(); i++) {
                             outcomes.set(places.get(i), failure == null ? told.get(i) : failed(failure));
@@ -161,7 +158,7 @@ final class Routes {
     }
 
     private static <V> Outcome<V> failed(Throwable failure) {
-        return Outcome.of(null, Optional.of(RpcError.of(BrokerException.of(failure))));
+        return new Outcome<>(null, Optional.of(RpcError.of(BrokerException.of(failure))));
     }
 
     private static CompletableFuture<Void> allOf(List<? extends CompletableFuture<?>> futures) {

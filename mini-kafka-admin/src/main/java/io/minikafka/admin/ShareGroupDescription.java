@@ -3,7 +3,6 @@ package io.minikafka.admin;
 import io.minikafka.common.QueueCount;
 import io.minikafka.common.api.DescribeQueues;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** A share group at one moment: its workers, and the state of its records. Immutable. */
 public final class ShareGroupDescription {
@@ -15,9 +14,8 @@ public final class ShareGroupDescription {
     ShareGroupDescription(DescribeQueues.Group group) {
         this.groupId = group.groupId;
         this.state = GroupState.of(group.state);
-        this.members = group.members.stream().map(GroupMember::new).collect(Collectors.toUnmodifiableList());
-        this.partitions =
-                group.partitions.stream().map(SharePartitionDescription::new).collect(Collectors.toUnmodifiableList());
+        this.members = Values.list(group.members, GroupMember::new);
+        this.partitions = Values.list(group.partitions, SharePartitionDescription::new);
     }
 
     public String groupId() {

@@ -2,7 +2,6 @@ package io.minikafka.admin;
 
 import io.minikafka.common.api.DescribeGroups;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** The part of a {@link GroupDescription} that only a streams group has. Immutable. */
 public final class StreamsDescription {
@@ -11,10 +10,9 @@ public final class StreamsDescription {
     private final List<StreamsSubtopology> subtopologies;
 
     StreamsDescription(DescribeGroups.Streams streams) {
-        this.status = streams.status.stream().map(StreamsStatus::new).collect(Collectors.toUnmodifiableList());
-        this.processes = streams.processes.stream().map(StreamsProcess::new).collect(Collectors.toUnmodifiableList());
-        this.subtopologies =
-                streams.subtopologies.stream().map(StreamsSubtopology::new).collect(Collectors.toUnmodifiableList());
+        this.status = Values.list(streams.status, StreamsStatus::new);
+        this.processes = Values.list(streams.processes, StreamsProcess::new);
+        this.subtopologies = Values.list(streams.subtopologies, StreamsSubtopology::new);
     }
 
     /** What the group waits for; usually empty. A group without members still reports the topics that would stop its application. */

@@ -2,7 +2,6 @@ package io.minikafka.admin;
 
 import io.minikafka.common.api.DescribeGroups;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** A part of the topology of a streams group, with its topics and tasks. Immutable. */
 public final class StreamsSubtopology {
@@ -11,9 +10,7 @@ public final class StreamsSubtopology {
 
     StreamsSubtopology(DescribeGroups.Subtopology told) {
         this.told = told;
-        this.tasks = told.tasks.stream()
-                .map(task -> new StreamsTask(told.subtopologyId, task))
-                .collect(Collectors.toUnmodifiableList());
+        this.tasks = Values.list(told.tasks, task -> new StreamsTask(told.subtopologyId, task));
     }
 
     public String subtopologyId() {

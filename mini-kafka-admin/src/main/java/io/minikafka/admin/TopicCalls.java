@@ -25,7 +25,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /** The requests about topics, their configs and logs. For any thread. */
 final class TopicCalls {
@@ -78,8 +77,7 @@ final class TopicCalls {
 
     CompletableFuture<List<TopicListing>> list() {
         return calls.call("listing topics", new Metadata.Request(Optional.empty(), false))
-                .thenApply(result ->
-                        result.topics.stream().map(TopicListing::new).collect(Collectors.toUnmodifiableList()));
+                .thenApply(result -> Values.list(result.topics, TopicListing::new));
     }
 
     AdminResults<String, TopicDescription> describe(Collection<String> topics) {
@@ -118,7 +116,7 @@ final class TopicCalls {
     }
 
     static List<ConfigEntry> entries(List<DescribeConfigs.Entry> told) {
-        return told.stream().map(ConfigEntry::new).collect(Collectors.toUnmodifiableList());
+        return Values.list(told, ConfigEntry::new);
     }
 
     AdminResults<String, Void> alterConfigs(Map<String, ConfigChanges> changes, Execution execution) {
@@ -190,7 +188,7 @@ final class TopicCalls {
         List<Outcome<V>> outcomes = new ArrayList<>();
         for (A answer : answers) {
             Optional<RpcError> failed = error.apply(answer);
-            outcomes.add(Outcome.of(failed.isPresent() ? null : value.apply(answer), failed));
+            outcomes.add(new Outcome<>(failed.isPresent() ? null : value.apply(answer), failed));
         }
         return outcomes;
     }

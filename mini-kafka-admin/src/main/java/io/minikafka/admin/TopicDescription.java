@@ -2,7 +2,6 @@ package io.minikafka.admin;
 
 import io.minikafka.common.api.Metadata;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** A topic and its partitions. Immutable. */
 public final class TopicDescription {
@@ -11,8 +10,7 @@ public final class TopicDescription {
 
     TopicDescription(Metadata.Topic told) {
         this.told = told;
-        this.partitions =
-                told.partitions.stream().map(TopicPartitionInfo::new).collect(Collectors.toUnmodifiableList());
+        this.partitions = Values.list(told.partitions, TopicPartitionInfo::new);
     }
 
     public String name() {

@@ -67,7 +67,7 @@ final class TransactionCalls {
     }
 
     private static List<ProducerState> producers(DescribeProducers.Partition partition) {
-        return partition.producers.stream().map(ProducerState::new).collect(Collectors.toUnmodifiableList());
+        return Values.list(partition.producers, ProducerState::new);
     }
 
     CompletableFuture<Void> abort(String transactionalId) {

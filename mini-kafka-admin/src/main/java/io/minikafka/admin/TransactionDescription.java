@@ -38,7 +38,7 @@ public final class TransactionDescription {
 
     /** When the open transaction began, by the broker's clock; empty if none is open. */
     public Optional<Instant> startTime() {
-        return TransactionListing.startTime(told.startMs);
+        return Values.time(told.startMs);
     }
 
     /** The partitions to which the open transaction has written. */

@@ -12,10 +12,6 @@ public final class TransactionListing {
         this.told = told;
     }
 
-    static Optional<Instant> startTime(long startMs) {
-        return startMs < 0 ? Optional.empty() : Optional.of(Instant.ofEpochMilli(startMs));
-    }
-
     public String transactionalId() {
         return told.transactionalId;
     }
@@ -30,7 +26,7 @@ public final class TransactionListing {
 
     /** When the open transaction began, by the broker's clock; empty if none is open. */
     public Optional<Instant> startTime() {
-        return startTime(told.startMs);
+        return Values.time(told.startMs);
     }
 
     @Override

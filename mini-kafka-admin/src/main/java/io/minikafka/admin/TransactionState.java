@@ -19,11 +19,6 @@ public enum TransactionState {
     /** {@code wireName} is for example {@code prepareCommit}. */
     static TransactionState of(String wireName) {
         String name = wireName.toUpperCase(Locale.ROOT);
-        for (TransactionState state : values()) {
-            if (state.name().replace("_", "").equals(name)) {
-                return state;
-            }
-        }
-        return UNKNOWN;
+        return Values.constant(values(), state -> state.name().replace("_", "").equals(name), UNKNOWN);
     }
 }

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 
 /** The requests about users. Any broker answers them. For any thread. */
 final class UserCalls {
@@ -27,8 +26,7 @@ final class UserCalls {
 
     CompletableFuture<List<UserDescription>> list() {
         return calls.call("listing users", new DescribeUsers.Request())
-                .thenApply(result ->
-                        result.users.stream().map(UserDescription::new).collect(Collectors.toUnmodifiableList()));
+                .thenApply(result -> Values.list(result.users, UserDescription::new));
     }
 
     CompletableFuture<Optional<String>> create(NewUser user) {

@@ -3,7 +3,6 @@ package io.minikafka.admin;
 import io.minikafka.common.api.DescribeUsers;
 import java.time.Instant;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** A user of the brokers. Immutable. */
 public final class UserDescription {
@@ -12,7 +11,7 @@ public final class UserDescription {
 
     UserDescription(DescribeUsers.User user) {
         this.user = user;
-        this.tokens = user.tokens.stream().map(TokenDescription::new).collect(Collectors.toUnmodifiableList());
+        this.tokens = Values.list(user.tokens, TokenDescription::new);
     }
 
     public String name() {
