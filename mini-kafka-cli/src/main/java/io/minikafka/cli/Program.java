@@ -219,7 +219,7 @@ public final class Program {
             streams.out().discard(); // the command fails anyway, and reports its first failure
         }
         String next = failure.next().isEmpty() ? "" : "; " + failure.next();
-        streams.err().println(SafeText.of(nameOf(command) + ": " + failure.getMessage() + next));
+        streams.note(nameOf(command) + ": " + failure.getMessage() + next);
         if (verbose) {
             failure.printStackTrace(streams.err());
         }

@@ -3,7 +3,6 @@ package io.minikafka.cli.acls;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.schemas.ParsedSchemas;
-import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.TopicName;
 import io.minikafka.common.acl.Acl;
@@ -68,9 +67,9 @@ public final class AclNames {
         String name = "the " + Permission.text(acl.pattern) + " name \"" + acl.name + "\"";
         if (isDoubtful(acl)) {
             String effect = deniesRead(acl) ? "so its ACL protects nothing" : "only a schema subject";
-            streams.err().println(SafeText.of(name + " can match no topic, " + effect));
+            streams.note(name + " can match no topic, " + effect);
         } else if (!matchesAll(acl) && (acl.name.contains("*") || acl.name.contains(","))) {
-            streams.err().println(SafeText.of(name + " is no pattern or list: its * or comma matches only itself"));
+            streams.note(name + " is no pattern or list: its * or comma matches only itself");
         }
     }
 

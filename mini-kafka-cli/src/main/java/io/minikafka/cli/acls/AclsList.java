@@ -2,7 +2,6 @@ package io.minikafka.cli.acls;
 
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.connection.SessionCommand;
-import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclFilter;
 import io.minikafka.common.acl.PatternMatch;
@@ -42,7 +41,7 @@ public final class AclsList extends SessionCommand {
                     .map(acl -> acl.principal)
                     .distinct()
                     .flatMap(principal -> users.principalMistake(principal).stream())
-                    .forEach(mistake -> streams.err().println(SafeText.of(mistake)));
+                    .forEach(streams::note);
         }
     }
 

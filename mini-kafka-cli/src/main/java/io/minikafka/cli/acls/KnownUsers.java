@@ -2,7 +2,6 @@ package io.minikafka.cli.acls;
 
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
-import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.UserNames;
@@ -118,7 +117,7 @@ public final class KnownUsers {
         principalMistake(principal)
                 .or(() ->
                         principal.startsWith(Acl.GROUP) ? ignoredGroups() : unknown(UserNames.read(principal), names()))
-                .ifPresent(text -> streams.err().println(SafeText.of(text)));
+                .ifPresent(streams::note);
     }
 
     /** Says so if the broker has ACLs for groups, but some cannot match. */

@@ -2,7 +2,6 @@ package io.minikafka.cli.acls;
 
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
-import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.api.CheckAccessChange;
@@ -66,10 +65,9 @@ public record LockoutGuard(Session session, Streams streams, Mode mode) {
                 throw CliException.usage(risk.message + "; nothing was changed", first + "; --force does it anyway");
             }
             String refused = risk.lockout && mode == Mode.DRY_RUN ? "without --dry-run, this is refused: " : "";
-            streams.err().println(SafeText.of("warning: " + refused + risk.message));
+            streams.warn(refused + risk.message);
         }
-        answer.ifPresent(
-                result -> result.effects.forEach(effect -> streams.err().println(SafeText.of("warning: " + effect))));
+        answer.ifPresent(result -> result.effects.forEach(streams::warn));
         return answer;
     }
 }

@@ -33,11 +33,7 @@ public final class BucketSave extends ClientCommand {
                 .explain("stopped waiting", "the upload continues, and the same command waits for a restore point");
         try (Session session = new Session(common)) {
             Instant savedUpTo = save(session);
-            if (common.json()) {
-                streams.out().json(new SaveBucket.Result(savedUpTo.toEpochMilli()));
-            } else {
-                streams.out().line("saved up to " + savedUpTo);
-            }
+            printResult(new SaveBucket.Result(savedUpTo.toEpochMilli()), "saved up to " + savedUpTo);
         }
         return ExitCode.OK;
     }

@@ -20,14 +20,6 @@ public final class MetaLs extends SessionCommand {
         if (names.isEmpty() && tree.value(path.normal()).isEmpty()) {
             throw MetadataReader.nothingAt(path.normal());
         }
-        names.forEach(this::print);
-    }
-
-    private void print(String name) {
-        if (common.json()) {
-            streams.out().json(JsonObject.EMPTY.with("name", name));
-        } else {
-            streams.out().line(name);
-        }
+        names.forEach(name -> printResult(JsonObject.EMPTY.with("name", name), name));
     }
 }

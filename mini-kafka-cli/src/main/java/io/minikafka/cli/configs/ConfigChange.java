@@ -67,7 +67,7 @@ public record ConfigChange(Streams streams, CommonOptions common, boolean dryRun
             target.alter(session, changes, dryRun ? Execution.DRY_RUN : Execution.APPLY);
             Map<String, String> now = dryRun ? planned(before, changes) : values(target.changeable(session));
             report(target, names, old, now);
-            TieringGuard.warning(names, now).ifPresent(text -> streams.err().println("warning: " + text));
+            TieringGuard.warning(names, now).ifPresent(streams::warn);
         }
         return ExitCode.OK;
     }

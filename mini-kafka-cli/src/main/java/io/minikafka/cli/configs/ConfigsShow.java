@@ -4,7 +4,6 @@ import io.minikafka.admin.ConfigEntry;
 import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.ExitCode;
-import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.TextTable;
 import io.minikafka.common.config.SettingText;
 import java.util.ArrayList;
@@ -62,7 +61,7 @@ public final class ConfigsShow extends ClientCommand {
                 SettingText.withUnit(config.name(), config.defaultValue())));
         table.printTo(streams.out());
         if (withMeaning) {
-            configs.forEach(config -> streams.out().line(config.name() + ": " + SafeText.of(config.documentation())));
+            configs.forEach(config -> streams.say(config.name() + ": " + config.documentation()));
         }
     }
 

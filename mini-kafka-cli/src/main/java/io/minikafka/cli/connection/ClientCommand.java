@@ -1,6 +1,7 @@
 package io.minikafka.cli.connection;
 
 import io.minikafka.cli.terminal.Streams;
+import io.minikafka.common.rpc.Json;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
 
@@ -14,5 +15,14 @@ public abstract class ClientCommand implements Callable<Integer> {
 
     public final void use(Streams streams) {
         this.streams = streams;
+    }
+
+    /** Prints {@code json} if {@code --json} is given, and otherwise {@code line}, escaped. */
+    protected final void printResult(Json.Writer json, String line) {
+        if (common.json()) {
+            streams.out().json(json);
+        } else {
+            streams.say(line);
+        }
     }
 }

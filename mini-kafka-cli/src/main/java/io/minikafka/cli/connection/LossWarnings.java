@@ -2,7 +2,6 @@ package io.minikafka.cli.connection;
 
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.terminal.Amount;
-import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.api.CheckLoss;
 import io.minikafka.common.api.DeleteRecords;
@@ -31,9 +30,9 @@ public record LossWarnings(Session session, Streams streams) {
         if (streams.out().isTerminal()) { // elsewhere, a failing output must not prevent the change
             streams.out().flush();
         }
-        warnings.stream().limit(MAX_SHOWN).forEach(text -> streams.err().println(SafeText.of("warning: " + text)));
+        warnings.stream().limit(MAX_SHOWN).forEach(streams::warn);
         if (warnings.size() > MAX_SHOWN) {
-            streams.err().println("warning: " + Amount.count(warnings.size() - MAX_SHOWN) + " more of this kind");
+            streams.warn(Amount.count(warnings.size() - MAX_SHOWN) + " more of this kind");
         }
     }
 

@@ -4,7 +4,6 @@ import io.minikafka.cli.connection.Contexts;
 import io.minikafka.cli.connection.Contexts.Context;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.terminal.Confirmation;
-import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.terminal.TextTable;
 import io.minikafka.common.rpc.JsonObject;
@@ -49,7 +48,7 @@ public record ContextCommand(Streams streams, Contexts contexts) {
                     Path file)
             throws IOException {
         Context saved = contexts.save(name, address, file);
-        say("context " + name + " is " + saved.bootstrap() + "; --context " + name
+        streams.say("context " + name + " is " + saved.bootstrap() + "; --context " + name
                 + " chooses it for one command, mini-kafka context use " + name + " for all");
     }
 
@@ -68,7 +67,7 @@ public record ContextCommand(Streams streams, Contexts contexts) {
                     context.bootstrap(),
                     String.join(", ", context.settings().keySet()));
             if (names) {
-                say(name);
+                streams.say(name);
             } else if (json) {
                 streams.out()
                         .json(JsonObject.EMPTY
@@ -98,7 +97,7 @@ public record ContextCommand(Streams streams, Contexts contexts) {
         } else {
             contexts.use(name);
         }
-        say(none ? "no context is current" : "context " + name + " is current");
+        streams.say(none ? "no context is current" : "context " + name + " is current");
         for (String variable : List.of("MINI_KAFKA_BOOTSTRAP", "MINI_KAFKA_CONTEXT")) {
             if (System.getenv(variable) != null) {
                 streams.err().println("mini-kafka context use: " + variable + " is set, and goes first");
@@ -112,15 +111,11 @@ public record ContextCommand(Streams streams, Contexts contexts) {
             @Mixin Confirmation confirmation)
             throws IOException {
         if (confirmation.isDryRun()) {
-            say("context " + name + " for " + contexts.get(name).bootstrap() + " would be removed");
+            streams.say("context " + name + " for " + contexts.get(name).bootstrap() + " would be removed");
             return;
         }
         confirmation.ask(streams, "Remove context " + name + " with its settings and passwords?");
         contexts.remove(name);
-        say("context " + name + " removed");
-    }
-
-    private void say(String line) {
-        streams.out().line(SafeText.of(line));
+        streams.say("context " + name + " removed");
     }
 }

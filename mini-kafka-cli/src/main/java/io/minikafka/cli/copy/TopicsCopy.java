@@ -11,7 +11,6 @@ import io.minikafka.cli.records.OpenTransactions;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.cli.terminal.Interrupts;
-import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.ListOffsets;
 import io.minikafka.common.config.SettingText;
@@ -205,27 +204,23 @@ public final class TopicsCopy extends ClientCommand {
     }
 
     private void note(String text) {
-        streams.err().println(SafeText.of("mini-kafka topics copy: " + text));
+        streams.note("mini-kafka topics copy: " + text);
     }
 
     private void report(long records, long skipped, boolean isNew, boolean isContinued) {
         boolean isDryRun = consent.isDryRun();
-        if (common.json()) {
-            streams.out()
-                    .json(JsonObject.EMPTY
-                            .with("source", sourceName)
-                            .with("target", targetName)
-                            .with("created", isNew && !isDryRun)
-                            .with("records", records)
-                            .with("skippedOffsets", skipped)
-                            .with("dryRun", isDryRun)
-                            .with("continued", isContinued));
-        } else {
-            streams.out()
-                    .line(Amount.count(records, "record") + (isDryRun ? " would be" : "") + " copied from " + sourceName
-                            + " to " + (isNew ? "the new topic " : "") + targetName
-                            + (skipped > 0 ? "; " + Amount.count(skipped, "deleted offset") + " skipped" : "")
-                            + (isDryRun ? "; nothing was changed" : ""));
-        }
+        printResult(
+                JsonObject.EMPTY
+                        .with("source", sourceName)
+                        .with("target", targetName)
+                        .with("created", isNew && !isDryRun)
+                        .with("records", records)
+                        .with("skippedOffsets", skipped)
+                        .with("dryRun", isDryRun)
+                        .with("continued", isContinued),
+                Amount.count(records, "record") + (isDryRun ? " would be" : "") + " copied from " + sourceName
+                        + " to " + (isNew ? "the new topic " : "") + targetName
+                        + (skipped > 0 ? "; " + Amount.count(skipped, "deleted offset") + " skipped" : "")
+                        + (isDryRun ? "; nothing was changed" : ""));
     }
 }

@@ -6,7 +6,6 @@ import io.minikafka.cli.doctor.Finding.Level;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.failure.Failures;
-import io.minikafka.cli.terminal.SafeText;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,9 +81,9 @@ public final class Doctor extends ClientCommand {
         String check = finding.check().equals("folder") ? "directory" : finding.check();
         String word = String.format(
                 "%-4s", finding.level() == Level.OK ? "ok" : finding.level().name());
-        streams.out().line(word + "  " + String.format("%-12s", check) + "  " + SafeText.of(finding.found()));
+        streams.say(word + "  " + String.format("%-12s", check) + "  " + finding.found());
         if (!finding.todo().isEmpty()) {
-            streams.out().line(" ".repeat(20) + "-> " + SafeText.of(finding.todo()));
+            streams.say(" ".repeat(20) + "-> " + finding.todo());
         }
     }
 

@@ -4,7 +4,6 @@ import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.connection.SessionCommand;
 import io.minikafka.cli.groups.VerdictText;
 import io.minikafka.cli.terminal.Amount;
-import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.TextTable;
 import io.minikafka.common.api.DescribeFlow;
 import io.minikafka.common.api.DescribeFlow.Link;
@@ -36,7 +35,7 @@ public final class FlowCommand extends SessionCommand {
             print(flow);
         }
         streams.out().flush();
-        flow.missing.forEach(what -> streams.err().println(SafeText.of("warning: " + what)));
+        flow.missing.forEach(streams::warn);
     }
 
     private void print(DescribeFlow.Result flow) {

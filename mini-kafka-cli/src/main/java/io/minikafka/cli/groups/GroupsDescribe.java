@@ -87,11 +87,11 @@ public final class GroupsDescribe extends SessionCommand {
                     problem.sinceMs < 0 ? "-" : time(problem.sinceMs)));
             table.printTo(streams.out());
         }
-        streams.out().line("verdict: " + SafeText.of(VerdictText.of(verdict)));
-        verdict.advice.ifPresent(advice -> streams.out().line("  -> " + SafeText.of(advice)));
+        streams.say("verdict: " + VerdictText.of(verdict));
+        verdict.advice.ifPresent(advice -> streams.say("  -> " + advice));
         new RecordCommands(group.groupId, verdict, common)
                 .lines(group.partitions)
-                .forEach(line -> streams.out().line("     " + SafeText.of(line)));
+                .forEach(line -> streams.say("     " + line));
     }
 
     private static String time(long epochMs) {
@@ -99,9 +99,8 @@ public final class GroupsDescribe extends SessionCommand {
     }
 
     private void printRedrive(DescribeGroups.Group group) {
-        streams.out()
-                .line(SafeText.of(group.groupId)
-                        + ": position of redrives; mini-kafka queues dead-letters shows which dead letters wait");
+        streams.say(
+                group.groupId + ": position of redrives; mini-kafka queues dead-letters shows which dead letters wait");
         TextTable table = new TextTable("TOPIC", ">PARTITION", ">COMMITTED", ">END");
         group.partitions.forEach(
                 one -> table.row(one.partition.topic(), one.partition.partition(), one.committedOffset, end(one)));

@@ -4,7 +4,6 @@ import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.connection.SessionCommand;
 import io.minikafka.cli.queues.QueueQuery;
 import io.minikafka.cli.terminal.Amount;
-import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.TextTable;
 import io.minikafka.common.CopyGroup;
 import io.minikafka.common.api.DescribeGroups;
@@ -35,7 +34,7 @@ public final class GroupsList extends SessionCommand {
     protected void run(Session session) {
         List<String> ids = session.groupIds();
         if (namesOnly) {
-            ids.forEach(id -> streams.out().line(SafeText.of(id)));
+            ids.forEach(streams::say);
             return;
         }
         List<DescribeGroups.Group> groups = ids.isEmpty() ? List.of() : GroupQuery.describe(session, ids);

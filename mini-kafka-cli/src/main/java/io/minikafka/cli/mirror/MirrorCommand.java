@@ -2,7 +2,6 @@ package io.minikafka.cli.mirror;
 
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.terminal.Confirmation;
-import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.mirror.MirrorChange;
 import io.minikafka.common.mirror.MirrorChange.Action;
@@ -39,7 +38,7 @@ public record MirrorCommand(Streams streams) {
         try (Mirrors mirrors = new Mirrors(streams, common, "list")) {
             List<MirrorDescription> all = mirrors.all();
             if (namesOnly) {
-                all.forEach(mirror -> streams.out().line(SafeText.of(mirror.name)));
+                all.forEach(mirror -> streams.say(mirror.name));
             } else if (common.json()) {
                 all.forEach(streams.out()::json);
             } else if (all.isEmpty()) {
@@ -132,7 +131,7 @@ public record MirrorCommand(Streams streams) {
                 MirrorText.table(List.of(mirror), streams.out().isTerminal()).printTo(streams.out());
             }
             List<String> expected = mirror.state.hasEnded() || common.json() ? List.of() : mirror.missing;
-            expected.forEach(sentence -> streams.out().line(SafeText.of(sentence)));
+            expected.forEach(streams::say);
             if (!consent.isDryRun()) {
                 consent.ask(streams, "Stop copying for good, and delete mirror " + name + "?");
                 mirrors.alter(name, new MirrorChange(Action.DELETE)).stream()

@@ -132,9 +132,7 @@ final class MirrorVerify {
                     Amount.count(topic.leftOutCount())));
             table.printTo(streams.out());
             streams.out().line("");
-            topics.stream()
-                    .flatMap(topic -> topic.sentences().stream())
-                    .forEach(sentence -> streams.out().line(SafeText.of(sentence)));
+            topics.stream().flatMap(topic -> topic.sentences().stream()).forEach(streams::say);
         }
         streams.out().flush();
     }
@@ -155,11 +153,8 @@ final class MirrorVerify {
         if (!common.json()) {
             long equal = topics.stream().mapToLong(TopicVerdict::equalRecords).sum();
             long leftOut = topics.stream().mapToLong(TopicVerdict::leftOutCount).sum();
-            streams.out()
-                    .line(SafeText.of("mirror " + name + " has no difference in " + Amount.count(equal, "record") + "; "
-                            + (leftOut == 0
-                                    ? "nothing was left out"
-                                    : Amount.count(leftOut) + " could not be compared")));
+            streams.say("mirror " + name + " has no difference in " + Amount.count(equal, "record") + "; "
+                    + (leftOut == 0 ? "nothing was left out" : Amount.count(leftOut) + " could not be compared"));
         }
     }
 }

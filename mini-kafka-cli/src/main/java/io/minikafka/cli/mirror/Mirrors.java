@@ -6,7 +6,6 @@ import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Interrupts;
 import io.minikafka.cli.terminal.Progress;
-import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.api.VerifyMirror;
 import io.minikafka.common.config.Nearest;
@@ -93,7 +92,7 @@ final class Mirrors implements AutoCloseable {
         if (common.json()) {
             streams.out().json(get(name));
         } else {
-            streams.out().line(SafeText.of("mirror " + name + " " + predicate));
+            streams.say("mirror " + name + " " + predicate);
         }
         streams.out().flush();
     }
@@ -152,7 +151,7 @@ final class Mirrors implements AutoCloseable {
     }
 
     void note(String text) {
-        streams.err().println(SafeText.of("mini-kafka mirror " + command + ": " + text));
+        streams.note("mini-kafka mirror " + command + ": " + text);
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.minikafka.cli.queues;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.minikafka.admin.ConfigEntry;
 import io.minikafka.cli.connection.Session;
-import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.api.DescribeQueues;
 import io.minikafka.common.error.BrokerException;
@@ -56,7 +55,7 @@ final class JobReport {
     }
 
     void say(String text) {
-        streams.err().println(SafeText.of("mini-kafka queues work: " + text));
+        streams.note("mini-kafka queues work: " + text);
     }
 
     /** Says once at which open transactions the queue waits. */

@@ -5,7 +5,6 @@ import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Confirmation;
-import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.common.api.CreateQueue;
 import io.minikafka.common.api.QueueDefaults;
 import io.minikafka.common.config.SettingText;
@@ -66,9 +65,7 @@ public final class QueuesCreate extends ClientCommand {
         streams.interrupts().explain("queue " + groupId + " may be incomplete", "the same command completes it");
         try (Session session = new Session(common)) {
             if (isCompacted(session)) {
-                streams.err()
-                        .println("warning: topic " + topic
-                                + " is compacted, which can delete unfinished jobs without dead letters");
+                streams.warn("topic " + topic + " is compacted, which can delete unfinished jobs without dead letters");
                 if (!yes) {
                     Confirmation.require(
                             streams, "Use it for this queue?", "use a topic without compaction; --yes does not ask");
@@ -133,25 +130,21 @@ public final class QueuesCreate extends ClientCommand {
             });
             return;
         }
-        say("queue " + groupId + (result.created ? " was created" : " exists already") + ": it reads " + topic
+        streams.say("queue " + groupId + (result.created ? " was created" : " exists already") + ": it reads " + topic
                 + result.deadLetterTopic
                         .map(name -> ", and dead letters go to " + name)
                         .orElse(", and drops dead records"));
-        result.changed.forEach(change -> say(change.name + " was changed from " + shown(change.name, change.oldValue)
-                + " to " + shown(change.name, change.value)));
+        result.changed.forEach(change -> streams.say(change.name + " was changed from "
+                + shown(change.name, change.oldValue) + " to " + shown(change.name, change.value)));
         if (!result.deletesFinished) {
-            say("topic " + topic + " keeps its retention settings, so finishing a record does not delete it;"
+            streams.say("topic " + topic + " keeps its retention settings, so finishing a record does not delete it;"
                     + " you can change that with mini-kafka configs set "
                     + topic + " " + QueueQuery.CONSUMED_BY + "=" + groupId);
         }
         if (result.hasOtherWorkers) {
-            say("the queue has workers, and they do not read " + topic
+            streams.say("the queue has workers, and they do not read " + topic
                     + " yet; start one that names it, as in mini-kafka queues work " + groupId + " " + topic);
         }
-    }
-
-    private void say(String line) {
-        streams.out().line(SafeText.of(line));
     }
 
     private static String shown(String name, String value) {

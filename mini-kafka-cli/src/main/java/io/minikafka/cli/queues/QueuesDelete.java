@@ -11,10 +11,10 @@ import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.cli.terminal.Interrupts;
-import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.TextTable;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.DescribeQueues;
+import io.minikafka.common.rpc.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -75,8 +75,7 @@ public final class QueuesDelete extends ClientCommand {
         if (streams.out().isTerminal()) {
             groups.forEach(group -> DeadLetterBacklog.of(session, group.groupId)
                     .filter(letters -> letters.records() > 0)
-                    .ifPresent(letters -> streams.out()
-                            .line("queue " + SafeText.of(group.groupId) + " still has " + letters.phrase())));
+                    .ifPresent(letters -> streams.say("queue " + group.groupId + " still has " + letters.phrase())));
         }
     }
 
@@ -89,17 +88,13 @@ public final class QueuesDelete extends ClientCommand {
             session.get(session.admin().deleteGroup(group.groupId));
             removeConfigs(session, group, Execution.APPLY);
         }
-        if (common.json()) {
-            streams.out().jsonObject(out -> {
-                out.writeStringField("groupId", group.groupId);
-                out.writeBooleanField("deleted", !consent.isDryRun());
-                out.writeBooleanField("dryRun", consent.isDryRun());
-            });
-        } else {
-            String what =
-                    consent.isDryRun() ? " would be deleted; nothing was changed" : " was deleted; its topics stay";
-            streams.out().line("queue " + SafeText.of(group.groupId) + what);
-        }
+        String what = consent.isDryRun() ? " would be deleted; nothing was changed" : " was deleted; its topics stay";
+        printResult(
+                JsonObject.EMPTY
+                        .with("groupId", group.groupId)
+                        .with("deleted", !consent.isDryRun())
+                        .with("dryRun", consent.isDryRun()),
+                "queue " + group.groupId + what);
     }
 
     private static void removeConfigs(Session session, DescribeQueues.Group group, Execution execution) {

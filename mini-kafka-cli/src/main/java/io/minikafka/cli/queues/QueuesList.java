@@ -3,7 +3,6 @@ package io.minikafka.cli.queues;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.connection.SessionCommand;
 import io.minikafka.cli.terminal.Amount;
-import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.TextTable;
 import io.minikafka.common.QueueCount;
 import io.minikafka.common.api.DescribeQueues;
@@ -26,7 +25,7 @@ public final class QueuesList extends SessionCommand {
     protected void run(Session session) {
         List<String> ids = QueueQuery.ids(session);
         if (namesOnly) {
-            ids.forEach(id -> streams.out().line(SafeText.of(id)));
+            ids.forEach(streams::say);
         } else if (common.json()) {
             QueueQuery.find(session, ids).forEach(this::printJson);
         } else if (ids.isEmpty()) {

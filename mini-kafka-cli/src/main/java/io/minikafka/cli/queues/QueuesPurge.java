@@ -8,7 +8,6 @@ import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Confirmation;
-import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.AlterOffsets;
 import io.minikafka.common.api.DescribeQueues;
@@ -56,17 +55,12 @@ public final class QueuesPurge extends ClientCommand {
                 purge(session, counted, Execution.APPLY);
             }
         }
-        if (common.json()) {
-            streams.out()
-                    .json(JsonObject.EMPTY
-                            .with("groupId", groupId)
-                            .with("purged", !consent.isDryRun())
-                            .with("dryRun", consent.isDryRun()));
-        } else {
-            streams.out()
-                    .line("queue " + SafeText.of(groupId)
-                            + (consent.isDryRun() ? " would be purged; nothing was changed" : " was purged"));
-        }
+        printResult(
+                JsonObject.EMPTY
+                        .with("groupId", groupId)
+                        .with("purged", !consent.isDryRun())
+                        .with("dryRun", consent.isDryRun()),
+                "queue " + groupId + (consent.isDryRun() ? " would be purged; nothing was changed" : " was purged"));
         return ExitCode.OK;
     }
 

@@ -49,9 +49,8 @@ public final class QuotasSet extends ClientCommand {
             }
             QuotaTarget.apply(streams, common, session, target.setting(limits));
             if (limits.getOrDefault("request_percentage", TINY_PERCENTAGE) < TINY_PERCENTAGE) {
-                streams.err()
-                        .println(
-                                "warning: so small a request_percentage delays nearly every request by up to a second, also yours if the quota covers you; mini-kafka quotas unset removes it");
+                streams.warn(
+                        "so small a request_percentage delays nearly every request by up to a second, also yours if the quota covers you; mini-kafka quotas unset removes it");
             }
         }
         return ExitCode.OK;

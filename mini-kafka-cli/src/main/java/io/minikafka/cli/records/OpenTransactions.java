@@ -5,7 +5,6 @@ import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.mirror.MirroredTopics;
 import io.minikafka.cli.terminal.Amount;
-import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.TopicPartition;
@@ -88,7 +87,7 @@ public final class OpenTransactions {
             describe(session, partitions).ifPresent(text -> {
                 isSaid = true;
                 streams.out().flush();
-                streams.err().println(SafeText.of(text));
+                streams.note(text);
             });
         }
     }

@@ -5,7 +5,6 @@ import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Choice;
-import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.formats.SchemaType;
 import io.minikafka.common.rpc.Json;
@@ -90,11 +89,9 @@ public final class SchemasAdd extends ClientCommand {
         ProtoPath path = new ProtoPath(streams, directories);
         try (Session session = new Session(common)) {
             if (schema.type == SchemaType.JSON && looksLikeARecord(schema.text)) {
-                streams.err()
-                        .println(
-                                SafeText.of(
-                                        "mini-kafka schemas add: " + InputFile.name(file)
-                                                + " has no keyword such as type or properties, so it may be a sample record and no JSON Schema"));
+                streams.note(
+                        "mini-kafka schemas add: " + InputFile.name(file)
+                                + " has no keyword such as type or properties, so it may be a sample record and no JSON Schema");
             }
             int status = schema.type == SchemaType.PROTOBUF
                     ? withImports(session, schema, path)
@@ -141,9 +138,8 @@ public final class SchemasAdd extends ClientCommand {
                         && topics.stream().anyMatch(topic -> topic.name().equals(subject)))
                 .join();
         if (isTopic) {
-            streams.err()
-                    .println(SafeText.of("mini-kafka schemas add: the topic " + subject
-                            + " does not use the subject of its own name; did you mean " + subject + "-value?"));
+            streams.note("mini-kafka schemas add: the topic " + subject
+                    + " does not use the subject of its own name; did you mean " + subject + "-value?");
         }
     }
 
@@ -171,9 +167,9 @@ public final class SchemasAdd extends ClientCommand {
     /** With --json the result has the imports, but a failure would hide those that were added before it. */
     private void show(ProtoImports.Import one) {
         if (!common.json()) {
-            streams.out().line(SafeText.of(one.describe()));
+            streams.say(one.describe());
         } else if (!check && one.isNew()) {
-            streams.err().println(SafeText.of("mini-kafka schemas add: " + one.describe()));
+            streams.note("mini-kafka schemas add: " + one.describe());
         }
     }
 
@@ -194,9 +190,7 @@ public final class SchemasAdd extends ClientCommand {
         if (common.json()) {
             printJson(Session.object(Json.text(added)), imports);
         } else {
-            streams.out()
-                    .line(SafeText.of(
-                            "the schema is version " + added.version + " of " + subject + ", with id " + added.id));
+            streams.say("the schema is version " + added.version + " of " + subject + ", with id " + added.id);
         }
         return ExitCode.OK;
     }
@@ -210,10 +204,8 @@ public final class SchemasAdd extends ClientCommand {
                             .with("reasons", reasons),
                     imports);
         } else {
-            streams.out()
-                    .line(SafeText.of(
-                            "the schema is " + (reasons.isEmpty() ? "" : "not ") + "compatible with " + subject));
-            reasons.forEach(reason -> streams.out().line("  " + SafeText.of(reason)));
+            streams.say("the schema is " + (reasons.isEmpty() ? "" : "not ") + "compatible with " + subject);
+            reasons.forEach(reason -> streams.say("  " + reason));
         }
         return reasons.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
     }

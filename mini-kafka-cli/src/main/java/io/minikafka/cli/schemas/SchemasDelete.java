@@ -5,7 +5,6 @@ import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Confirmation;
-import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.DeleteSchemas;
 import io.minikafka.common.rpc.JsonObject;
@@ -70,22 +69,17 @@ public final class SchemasDelete extends ClientCommand {
                 }
             }
             String done = permanent ? "deleted for good" : "soft-deleted";
-            if (common.json()) {
-                streams.out()
-                        .json(JsonObject.EMPTY
-                                .with("subject", subject)
-                                .with(
-                                        "versions",
-                                        found.stream()
-                                                .map(one -> (long) one.version)
-                                                .toList())
-                                .with("permanent", permanent)
-                                .with("dryRun", consent.isDryRun()));
-            } else {
-                streams.out()
-                        .line(SafeText.of(what
-                                + (consent.isDryRun() ? " would be " + done + "; nothing was changed" : " " + done)));
-            }
+            printResult(
+                    JsonObject.EMPTY
+                            .with("subject", subject)
+                            .with(
+                                    "versions",
+                                    found.stream()
+                                            .map(one -> (long) one.version)
+                                            .toList())
+                            .with("permanent", permanent)
+                            .with("dryRun", consent.isDryRun()),
+                    what + (consent.isDryRun() ? " would be " + done + "; nothing was changed" : " " + done));
         }
         return ExitCode.OK;
     }

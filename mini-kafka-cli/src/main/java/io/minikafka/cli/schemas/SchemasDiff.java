@@ -4,7 +4,6 @@ import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.connection.SessionCommand;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
-import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.common.formats.ParsedSchema;
 import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.schema.SchemaVersion;
@@ -84,6 +83,6 @@ public final class SchemasDiff extends SessionCommand {
         streams.out()
                 .line("version " + reader.version + (problems.isEmpty() ? " reads" : " does not read")
                         + " all that version " + writer.version + " writes");
-        problems.forEach(problem -> streams.out().line("  " + SafeText.of(problem)));
+        problems.forEach(problem -> streams.say("  " + problem));
     }
 }

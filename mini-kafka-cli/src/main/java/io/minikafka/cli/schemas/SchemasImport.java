@@ -5,7 +5,6 @@ import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Amount;
-import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.schema.SchemaOption;
 import io.minikafka.common.schema.SubjectSettings;
@@ -112,7 +111,7 @@ public final class SchemasImport extends ClientCommand {
             throw e;
         } finally {
             if (!common.json()) {
-                changedSettings(run).forEach(line -> streams.out().line(SafeText.of(line)));
+                changedSettings(run).forEach(streams::say);
             }
             print(run.notices);
             print(target.unchecked());
@@ -152,23 +151,19 @@ public final class SchemasImport extends ClientCommand {
     }
 
     private void print(List<String> lines) {
-        lines.forEach(line -> streams.err().println(SafeText.of(line)));
+        lines.forEach(streams::note);
     }
 
     private void report(ImportPlan plan, long skipped, List<String> unchecked) {
-        if (common.json()) {
-            streams.out()
-                    .json(JsonObject.EMPTY
-                            .with("imported", plan.adds())
-                            .with("deleted", plan.deletes())
-                            .with("skipped", skipped)
-                            .with("settings", (long) plan.settings().size())
-                            .with("dryRun", dryRun)
-                            .with("checked", unchecked.isEmpty()));
-            return;
-        }
-        streams.out()
-                .line(Amount.count(plan.adds(), "version")
+        printResult(
+                JsonObject.EMPTY
+                        .with("imported", plan.adds())
+                        .with("deleted", plan.deletes())
+                        .with("skipped", skipped)
+                        .with("settings", (long) plan.settings().size())
+                        .with("dryRun", dryRun)
+                        .with("checked", unchecked.isEmpty()),
+                Amount.count(plan.adds(), "version")
                         + (dryRun ? " would be imported" : " imported")
                         + (plan.deletes() > 0 ? ", " + plan.deletes() + " soft-deleted as in the source" : "")
                         + (skipped > 0 ? ", " + skipped + " already there" : "")

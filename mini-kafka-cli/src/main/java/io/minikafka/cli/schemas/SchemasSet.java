@@ -4,7 +4,6 @@ import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Choice;
-import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.common.api.DescribeSubjects;
 import io.minikafka.common.formats.CompatibilityPolicy;
 import io.minikafka.common.schema.Compatibility;
@@ -81,11 +80,7 @@ public final class SchemasSet extends ClientCommand {
             DescribeSubjects.Result described = session.call(describe);
             SubjectSettings now =
                     described.subjects.getOrDefault(name, SubjectSettings.NONE).or(described.global);
-            if (common.json()) {
-                streams.out().json(Export.line(name, now));
-            } else {
-                streams.out().line(SafeText.of(Export.describe(name, now)));
-            }
+            printResult(Export.line(name, now), Export.describe(name, now));
         }
         return ExitCode.OK;
     }

@@ -4,7 +4,6 @@ import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
-import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.common.api.SchemaValidity;
 import io.minikafka.common.schema.SchemaVersion;
 import picocli.CommandLine.Command;
@@ -47,12 +46,10 @@ public final class SchemasShow extends ClientCommand {
                 return ExitCode.OK;
             }
             if (streams.terminals().err()) {
-                streams.err()
-                        .println(SafeText.of(found + ", " + found.schema.type + (found.deleted ? ", deleted" : "")));
-                found.schema.references.forEach(
-                        reference -> streams.err().println(SafeText.of("reference " + reference)));
+                streams.note(found + ", " + found.schema.type + (found.deleted ? ", deleted" : ""));
+                found.schema.references.forEach(reference -> streams.note("reference " + reference));
             }
-            Versions.describe(found, validity).ifPresent(line -> streams.err().println(SafeText.of(line)));
+            Versions.describe(found, validity).ifPresent(streams::note);
             Versions.lines(found.schema).forEach(line -> Versions.print(streams.out(), line));
         }
         return ExitCode.OK;

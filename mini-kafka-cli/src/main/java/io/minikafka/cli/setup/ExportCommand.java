@@ -62,16 +62,14 @@ public final class ExportCommand extends ClientCommand {
                     .sections(only.isEmpty() ? Setup.SECTIONS : only);
         }
         if (document.containsKey(Setup.VISIBLE_TO)) {
-            streams.err()
-                    .println(SafeText.of("warning: user " + document.get(Setup.VISIBLE_TO)
-                            + " may not see all topics, so the file may be incomplete; its key " + Setup.VISIBLE_TO
-                            + " keeps other users from pruning with it"));
+            streams.warn("user " + document.get(Setup.VISIBLE_TO)
+                    + " may not see all topics, so the file may be incomplete; its key " + Setup.VISIBLE_TO
+                    + " keeps other users from pruning with it");
         }
         String text = common.json() ? Json.text(out -> SetupText.writeJson(out, document)) : SetupText.yaml(document);
         if (text.getBytes(StandardCharsets.UTF_8).length >= YamlDocument.MAX_BYTES) {
-            streams.err()
-                    .println("warning: apply reads at most " + YamlDocument.MAX_BYTES
-                            + " bytes; split this file, for example with --only");
+            streams.warn("apply reads at most " + YamlDocument.MAX_BYTES
+                    + " bytes; split this file, for example with --only");
         }
         try {
             text.lines().forEach(line -> streams.out().line(streams.out().isTerminal() ? SafeText.of(line) : line));

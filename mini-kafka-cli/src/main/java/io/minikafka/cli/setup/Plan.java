@@ -6,7 +6,6 @@ import io.minikafka.cli.connection.LossWarnings;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
-import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.AlterConfigs;
@@ -162,7 +161,7 @@ final class Plan {
 
     void warn(String text) {
         if (warnings.add(text)) {
-            streams.err().println(SafeText.of("warning: " + text));
+            streams.warn(text);
         }
     }
 

@@ -2,7 +2,6 @@ package io.minikafka.cli.setup;
 
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.terminal.Amount;
-import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.error.BrokerException;
@@ -52,7 +51,7 @@ final class Problems {
                 .sorted(Comparator.comparingInt(Problem::line))
                 .limit(MAX_SHOWN)
                 .map(one -> file + (one.line == NO_LINE ? "" : ":" + one.line) + ": " + one.text)
-                .forEach(text -> streams.err().println(SafeText.of(text)));
+                .forEach(streams::note);
         throw CliException.usage(file + " has " + Amount.count(found.size(), "problem"), "nothing was changed");
     }
 }

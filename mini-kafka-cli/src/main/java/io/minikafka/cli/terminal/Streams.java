@@ -24,6 +24,20 @@ public record Streams(InputStream in, Output out, PrintStream err, Terminals ter
         return new Streams(in, out, System.err, terminals, interrupts);
     }
 
+    /** Prints a line to standard output. Like the next two methods, it escapes the text, which may be untrusted. */
+    public void say(String text) {
+        out.line(SafeText.of(text));
+    }
+
+    /** Prints a line to standard error. */
+    public void note(String text) {
+        err.println(SafeText.of(text));
+    }
+
+    public void warn(String text) {
+        note("warning: " + text);
+    }
+
     /** Reads a line that a person types, and nothing after it. Empty at the end of the input. */
     public Optional<String> readLine() {
         try {

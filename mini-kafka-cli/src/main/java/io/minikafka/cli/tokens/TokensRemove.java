@@ -6,7 +6,6 @@ import io.minikafka.cli.connection.SessionCommand;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Confirmation;
-import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.common.api.DeleteToken;
 import io.minikafka.common.api.DescribeUsers;
 import picocli.CommandLine.Command;
@@ -48,7 +47,7 @@ public final class TokensRemove extends SessionCommand {
 
     private void say(String line) {
         if (!common.json()) {
-            streams.out().line(SafeText.of(line));
+            streams.say(line);
         }
     }
 }

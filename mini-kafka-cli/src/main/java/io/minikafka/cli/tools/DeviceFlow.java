@@ -5,7 +5,6 @@ import io.minikafka.cli.connection.SavedTokens;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.failure.ShellWord;
-import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.client.TokenEndpoint;
 import io.minikafka.common.config.Secret;
@@ -136,9 +135,7 @@ final class DeviceFlow {
         String form = issuer.form(Map.of("grant_type", GRANT, "device_code", devices.required(code, "device_code")));
         String page = devices.required(
                 code, PAGES.stream().filter(code::has).findFirst().orElse("verification_uri"));
-        streams.err()
-                .println(SafeText.of(
-                        "Open " + page + " in a browser, and confirm the code " + devices.required(code, "user_code")));
+        streams.note("Open " + page + " in a browser, and confirm the code " + devices.required(code, "user_code"));
         streams.err().println("If the provider blocks that, repeat the command with --no-device-flow");
         streams.err().flush();
         return new SavedTokens.Grant(issuer, tokenUrl, poll(tokens, form, code), command() + otherArguments);

@@ -13,7 +13,6 @@ import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.failure.Failures;
 import io.minikafka.cli.failure.ShellWord;
 import io.minikafka.cli.terminal.Confirmation;
-import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.users.PasswordInput;
 import io.minikafka.common.acl.UserNames;
 import io.minikafka.common.error.BrokerException;
@@ -99,14 +98,13 @@ public final class Login extends ClientCommand {
                             + " saves a login for the address");
         }
         if (confirmation.isDryRun()) {
-            streams.err()
-                    .println("The login for " + SafeText.of(common.bootstrap()) + " would be "
-                            + (forget ? "deleted" : "checked and saved") + "; nothing was changed");
+            streams.note("The login for " + common.bootstrap() + " would be "
+                    + (forget ? "deleted" : "checked and saved") + "; nothing was changed");
             return ExitCode.OK;
         }
         if (forget) {
             saved.forget();
-            streams.err().println("No login is saved for " + SafeText.of(common.bootstrap()) + " any more");
+            streams.note("No login is saved for " + common.bootstrap() + " any more");
             return ExitCode.OK;
         }
         InetSocketAddress broker = Reach.require(common);
@@ -136,7 +134,7 @@ public final class Login extends ClientCommand {
             settings.put("ssl.truststore.location", saved.certificate().toString());
         }
         saved.save(settings);
-        streams.err().println("Commands for " + SafeText.of(common.bootstrap()) + " now log in " + SafeText.of(who));
+        streams.note("Commands for " + common.bootstrap() + " now log in " + who);
         return ExitCode.OK;
     }
 
@@ -210,10 +208,8 @@ public final class Login extends ClientCommand {
                         + certificate.fingerprint());
         if (!Chains.isSelfSigned(certificate.certificate())) {
             String issuer = certificate.certificate().getIssuerX500Principal().getName();
-            streams.err()
-                    .println(
-                            "The login ends when this certificate is replaced. To avoid that, give the certificate of \""
-                                    + SafeText.of(issuer) + "\" with --ca-file FILE");
+            streams.note("The login ends when this certificate is replaced. To avoid that, give the certificate of \""
+                    + issuer + "\" with --ca-file FILE");
         }
         confirmation.ask(streams, "Is that the certificate of your " + (isOfOneBroker ? "broker?" : "cluster?"));
     }

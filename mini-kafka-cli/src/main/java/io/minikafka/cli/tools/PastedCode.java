@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.minikafka.cli.connection.Issuer;
 import io.minikafka.cli.failure.CliException;
-import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import java.net.URLDecoder;
 import java.security.GeneralSecurityException;
@@ -28,7 +27,7 @@ record PastedCode(Issuer issuer, Streams streams) {
         String page = url + "&" + state + "&response_type=code&redirect_uri=" + REDIRECT
                 + "&code_challenge_method=S256&code_challenge="
                 + Base64.getUrlEncoder().withoutPadding().encodeToString(hash);
-        streams.err().println(SafeText.of("Open " + page + " in a browser, and sign in."));
+        streams.note("Open " + page + " in a browser, and sign in.");
         streams.err().println("The browser then fails to load " + REDIRECT + ". Paste its whole address here:");
         streams.err().flush();
         String address = streams.readLine().orElse("");

@@ -70,7 +70,7 @@ public final class Rpc extends ClientCommand {
         String text = params.equals("-") ? UserText.read("standard input", streams.in()) : params;
         try (Session session = new Session(common)) {
             if (method == null) {
-                methods(session).methods.forEach(name -> streams.out().line(SafeText.of(name)));
+                methods(session).methods.forEach(streams::say);
                 return ExitCode.OK;
             }
             String result = call(session, text);

@@ -152,11 +152,7 @@ public final class TopicsCheck extends ClientCommand {
     private void print(int broker, DamagedOffsets damage) {
         found.add(damage);
         progress.clear();
-        if (common.json()) {
-            streams.out().json(Session.object(Json.text(damage)).with("broker", (long) broker));
-        } else {
-            streams.out().line(SafeText.of(DamageText.of(broker, damage)));
-        }
+        printResult(Session.object(Json.text(damage)).with("broker", (long) broker), DamageText.of(broker, damage));
         streams.out().flush();
     }
 
@@ -173,12 +169,12 @@ public final class TopicsCheck extends ClientCommand {
     /** On standard error, because scripts take each line of the output for a damage. */
     private void printLosses(int broker, DescribeLogDirs.Partition log) {
         List<LostOffsets> losses = LossText.stored(log);
-        losses.forEach(loss -> streams.err().println(SafeText.of(LossText.of(log.partition, broker, loss))));
+        losses.forEach(loss -> streams.note(LossText.of(log.partition, broker, loss)));
         replicasWithLoss += losses.isEmpty() ? 0 : 1;
     }
 
     private void conclude() {
-        unchecked.forEach(reason -> streams.err().println(SafeText.of("not checked: " + reason)));
+        unchecked.forEach(reason -> streams.note("not checked: " + reason));
         if (!found.isEmpty()) {
             DamagedOffsets worst = found.stream()
                     .filter(damage -> !damage.repairing)

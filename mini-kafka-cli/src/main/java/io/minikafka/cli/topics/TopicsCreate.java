@@ -5,10 +5,10 @@ import io.minikafka.admin.NewTopic;
 import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.ExitCode;
-import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.common.config.SettingText;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.JsonObject;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -68,8 +68,7 @@ public final class TopicsCreate extends ClientCommand {
                 boolean isNew = session.get(isNew(created.get(topic.name())));
                 report(topic.name(), isNew);
                 if (!isNew) {
-                    TopicDifferences.warning(session, topic)
-                            .ifPresent(text -> streams.err().println(SafeText.of("warning: " + text)));
+                    TopicDifferences.warning(session, topic).ifPresent(streams::warn);
                 }
             }
         }
@@ -92,16 +91,12 @@ public final class TopicsCreate extends ClientCommand {
     }
 
     private void report(String name, boolean isNew) {
-        if (common.json()) {
-            streams.out().jsonObject(out -> {
-                out.writeStringField("name", name);
-                out.writeBooleanField("created", isNew && !dryRun);
-                out.writeBooleanField("dryRun", dryRun);
-            });
-        } else if (!isNew) {
-            streams.out().line("topic " + name + " exists already");
-        } else {
-            streams.out().line(dryRun ? "topic " + name + " would be created" : "topic " + name + " was created");
-        }
+        String outcome = !isNew ? " exists already" : dryRun ? " would be created" : " was created";
+        printResult(
+                JsonObject.EMPTY
+                        .with("name", name)
+                        .with("created", isNew && !dryRun)
+                        .with("dryRun", dryRun),
+                "topic " + name + outcome);
     }
 }

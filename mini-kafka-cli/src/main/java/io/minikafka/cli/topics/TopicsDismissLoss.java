@@ -4,7 +4,6 @@ import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Amount;
-import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.common.api.DismissLosses;
 import io.minikafka.common.rpc.Json;
 import java.util.List;
@@ -38,8 +37,7 @@ public final class TopicsDismissLoss extends ClientCommand {
             if (common.json()) {
                 streams.out().json(Session.object(Json.text(replica)));
             } else {
-                replica.losses.forEach(
-                        loss -> streams.out().line(SafeText.of(LossText.of(replica.partition, replica.broker, loss))));
+                replica.losses.forEach(loss -> streams.say(LossText.of(replica.partition, replica.broker, loss)));
             }
         }
         if (!common.json()) {

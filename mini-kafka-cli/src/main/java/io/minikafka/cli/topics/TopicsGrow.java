@@ -7,11 +7,11 @@ import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Confirmation;
-import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.CheckLoss;
 import io.minikafka.common.api.Metadata;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -61,7 +61,7 @@ public final class TopicsGrow extends ClientCommand {
                     .partitions()
                     .size();
             List<String> risks = partitions > before ? risks(session) : List.of();
-            risks.forEach(risk -> streams.err().println(SafeText.of("warning: " + risk)));
+            risks.forEach(streams::warn);
             if (!risks.isEmpty() && !consent.isDryRun()) {
                 consent.ask(streams, "Add the partitions?");
             }
@@ -139,17 +139,13 @@ public final class TopicsGrow extends ClientCommand {
 
     private void report(int before) {
         boolean dryRun = consent.isDryRun();
-        if (common.json()) {
-            streams.out().jsonObject(out -> {
-                out.writeStringField("name", topic);
-                out.writeNumberField("before", before);
-                out.writeNumberField("partitions", partitions);
-                out.writeBooleanField("dryRun", dryRun);
-            });
-        } else {
-            streams.out()
-                    .line("topic " + topic + (dryRun ? " would have " : " has ") + Amount.count(partitions, "partition")
-                            + ", before " + before);
-        }
+        printResult(
+                JsonObject.EMPTY
+                        .with("name", topic)
+                        .with("before", before)
+                        .with("partitions", partitions)
+                        .with("dryRun", dryRun),
+                "topic " + topic + (dryRun ? " would have " : " has ") + Amount.count(partitions, "partition")
+                        + ", before " + before);
     }
 }

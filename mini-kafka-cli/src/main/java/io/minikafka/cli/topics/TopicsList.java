@@ -6,7 +6,6 @@ import io.minikafka.cli.connection.NameSelection;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.connection.SessionCommand;
 import io.minikafka.cli.terminal.Amount;
-import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.TextTable;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +40,7 @@ public final class TopicsList extends SessionCommand {
         if (common.json()) {
             topics.forEach(topic -> printJson(topic, logs.map(known -> TopicSummary.of(topic.name(), known))));
         } else if (namesOnly) {
-            topics.forEach(topic -> streams.out().line(SafeText.of(topic.name())));
+            topics.forEach(topic -> streams.say(topic.name()));
         } else if (topics.isEmpty()) {
             streams.out()
                     .line(

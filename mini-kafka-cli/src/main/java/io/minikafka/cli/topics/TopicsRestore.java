@@ -125,7 +125,7 @@ public final class TopicsRestore extends ClientCommand {
                     .filter(said::add)
                     .forEach(sentence -> {
                         progress.clear();
-                        streams.err().println(SafeText.of(sentence));
+                        streams.note(sentence);
                     });
             progress.show(() -> now.timeMs < 0
                     ? "reading the restore point"

@@ -6,11 +6,11 @@ import io.minikafka.cli.connection.SessionCommand;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Confirmation;
-import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.AbortTransaction;
 import io.minikafka.common.api.DescribeProducers;
 import io.minikafka.common.api.DescribeTransactions;
+import io.minikafka.common.rpc.JsonObject;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -83,16 +83,11 @@ public final class TransactionsAbort extends SessionCommand {
             consent.ask(streams, "Abort " + what + "?");
             request.run();
         }
-        if (common.json()) {
-            streams.out().jsonObject(out -> {
-                out.writeStringField("target", target);
-                out.writeBooleanField("aborted", !consent.isDryRun());
-                out.writeBooleanField("dryRun", consent.isDryRun());
-            });
-        } else {
-            streams.out()
-                    .line(SafeText.of(
-                            consent.isDryRun() ? "would abort " + what + "; nothing was changed" : "aborted " + what));
-        }
+        printResult(
+                JsonObject.EMPTY
+                        .with("target", target)
+                        .with("aborted", !consent.isDryRun())
+                        .with("dryRun", consent.isDryRun()),
+                consent.isDryRun() ? "would abort " + what + "; nothing was changed" : "aborted " + what);
     }
 }

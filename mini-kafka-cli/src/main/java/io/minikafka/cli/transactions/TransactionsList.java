@@ -4,7 +4,6 @@ import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
-import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.TextTable;
 import io.minikafka.common.api.ListTransactions;
 import io.minikafka.common.config.DurationText;
@@ -31,7 +30,7 @@ public final class TransactionsList extends ClientCommand {
             List<ListTransactions.Transaction> transactions =
                     session.call(new ListTransactions.Request(openForMs)).transactions;
             if (namesOnly) {
-                transactions.forEach(one -> streams.out().line(SafeText.of(one.transactionalId)));
+                transactions.forEach(one -> streams.say(one.transactionalId));
             } else if (common.json()) {
                 transactions.forEach(streams.out()::json);
             } else if (transactions.isEmpty()) {

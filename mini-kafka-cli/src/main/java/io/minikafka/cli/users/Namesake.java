@@ -1,7 +1,6 @@
 package io.minikafka.cli.users;
 
 import io.minikafka.cli.connection.Session;
-import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.api.ConfiguredUser;
 import io.minikafka.common.api.DescribeUsers;
@@ -23,8 +22,7 @@ record Namesake(ConfiguredUser user) {
     }
 
     void warn(Streams streams) {
-        streams.err()
-                .println(SafeText.of("user " + user.name + " also has a password in " + user.origin()
-                        + ", which stays valid there and overrides a stored one"));
+        streams.note("user " + user.name + " also has a password in " + user.origin()
+                + ", which stays valid there and overrides a stored one");
     }
 }

@@ -2,7 +2,6 @@ package io.minikafka.cli.users;
 
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.Failures;
-import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.api.NewPassword;
 import io.minikafka.common.config.Secret;
@@ -55,10 +54,10 @@ public final class PasswordInput {
                 result.writeFields(out);
             });
         } else if (result.password.isPresent()) {
-            streams.err().println("The password of " + SafeText.of(user) + ", which is shown only now:");
+            streams.note("The password of " + user + ", which is shown only now:");
             streams.out().line(result.password.get().value());
         } else {
-            streams.out().line(SafeText.of("user " + user + " " + done));
+            streams.say("user " + user + " " + done);
         }
     }
 }

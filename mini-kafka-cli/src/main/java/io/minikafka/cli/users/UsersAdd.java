@@ -6,7 +6,6 @@ import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Confirmation;
-import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.AclPermission;
@@ -74,7 +73,7 @@ public final class UsersAdd extends ClientCommand {
                 grants.forEach(new AclNames(session)::check);
             }
             if (admin && !yes) {
-                streams.err().println("warning: an administrator may do everything, and so change users and ACLs");
+                streams.warn("an administrator may do everything, and so change users and ACLs");
                 Confirmation.require(streams, "Add " + name + " as an administrator?", "--yes does not ask");
             }
             Optional<Namesake> namesake = Namesake.find(session, name);
@@ -85,10 +84,9 @@ public final class UsersAdd extends ClientCommand {
             namesake.ifPresent(found -> found.warn(streams));
             grants.forEach(acl -> AclNames.warn(streams, acl));
             if (!existing.isEmpty()) {
-                streams.err()
-                        .println(SafeText.of("warning: " + name + " also gets the permissions of "
-                                + Amount.count(existing.size(), "ACL")
-                                + " that had this name before; see mini-kafka acls list"));
+                streams.warn(name + " also gets the permissions of "
+                        + Amount.count(existing.size(), "ACL")
+                        + " that had this name before; see mini-kafka acls list");
             }
         }
         return ExitCode.OK;

@@ -2,7 +2,6 @@ package io.minikafka.cli.users;
 
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.connection.SessionCommand;
-import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.TextTable;
 import io.minikafka.common.api.ConfiguredUser;
 import io.minikafka.common.api.DescribeUsers;
@@ -40,9 +39,7 @@ public final class UsersList extends SessionCommand {
     private void mention(List<ConfiguredUser> users) {
         if (!users.isEmpty()) {
             String names = users.stream().map(user -> user.name).collect(Collectors.joining(", "));
-            streams.err()
-                    .println(SafeText.of(
-                            "Users from the configuration: " + names + "; --configured shows their listeners"));
+            streams.note("Users from the configuration: " + names + "; --configured shows their listeners");
         }
     }
 

@@ -8,7 +8,6 @@ import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Confirmation;
-import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.UserNames;
 import io.minikafka.common.api.DeleteUser;
@@ -65,7 +64,7 @@ public final class UsersRemove extends ClientCommand {
             DeleteUser.Result removed = session.call(new DeleteUser.Request(
                     name, keepAcls, Optional.of(new DeleteUser.Shown(user.passwordChangedMs, acls))));
             if (!common.json()) {
-                streams.out().line(SafeText.of(described(user, removed.acls) + " was removed"));
+                streams.say(described(user, removed.acls) + " was removed");
             }
         }
         return ExitCode.OK;
