@@ -52,7 +52,6 @@ public final class Main {
 
     private static void print(Streams streams, CliException stopped) {
         String newLine = streams.terminals().err() ? "\n" : ""; // ends the line of the progress bar and of "^C"
-        String next = stopped.next().isEmpty() ? "" : "; " + stopped.next();
-        streams.err().println(newLine + SafeText.of("mini-kafka: " + stopped.getMessage() + next));
+        streams.err().println(newLine + SafeText.of("mini-kafka: " + stopped.text()));
     }
 }

@@ -218,8 +218,7 @@ public final class Program {
         } catch (BrokenPipe | CliException e) {
             streams.out().discard(); // the command fails anyway, and reports its first failure
         }
-        String next = failure.next().isEmpty() ? "" : "; " + failure.next();
-        streams.note(nameOf(command) + ": " + failure.getMessage() + next);
+        streams.note(nameOf(command) + ": " + failure.text());
         if (verbose) {
             failure.printStackTrace(streams.err());
         }

@@ -111,8 +111,7 @@ public final class AclsRemove extends ClientCommand {
 
     private CliException notFound() {
         boolean isPrefix = acl(permission.principal(), AclPermission.ALLOW).pattern == PatternType.PREFIXED;
-        return new CliException(
-                ExitCode.NOT_FOUND,
+        return CliException.notFound(
                 "there is no such ACL",
                 "mini-kafka acls list shows all of them"
                         + (isPrefix ? "; a literal name that ends with * needs --literal" : ""));

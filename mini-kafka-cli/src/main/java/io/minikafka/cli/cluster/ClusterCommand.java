@@ -96,7 +96,7 @@ public final class ClusterCommand implements Callable<Integer> {
         Path file = folder.resolve("cluster.p12");
         Files.createDirectories(folder);
         if (!Files.exists(file) && broker.run(List.of("new-cluster-key", file.toString())) != 0) {
-            throw new CliException(ExitCode.FAILED, "cannot make " + file, "the broker says why above");
+            throw CliException.failed("cannot make " + file, "the broker says why above");
         }
         return file;
     }

@@ -84,7 +84,7 @@ public final class ClusterElect extends ClientCommand {
                 .map(Replicated::id)
                 .toList();
         if (found.isEmpty()) {
-            throw new CliException(ExitCode.FAILED, "all partitions have a leader", "");
+            throw CliException.failed("all partitions have a leader", "");
         }
         return found;
     }

@@ -54,8 +54,7 @@ public final class ClusterRemove extends ClientCommand {
             boolean isDead = !ClusterView.isRunning(leaving);
             List<Replicated> lost = isDead ? view.onlyOn(broker) : List.of();
             if (!lost.isEmpty() && !loseData) {
-                throw new CliException(
-                        ExitCode.FAILED,
+                throw CliException.failed(
                         "broker " + broker + " is dead and has the only complete replica of " + names(lost),
                         "start it again, or give up these records with --lose-data");
             }

@@ -2,7 +2,7 @@ package io.minikafka.cli.cluster;
 
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
-import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.failure.Failures;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.DescribeCluster;
 import io.minikafka.common.api.Metadata;
@@ -44,23 +44,17 @@ public record ClusterView(DescribeCluster.Result cluster, List<Replicated> parti
     /** The cluster to which the broker belongs; empty if it belongs to none. */
     public static Optional<DescribeCluster.Result> find(Session session) {
         DescribeCluster.Request request = new DescribeCluster.Request();
-        try {
+        return Failures.unless(ErrorCode.UNSUPPORTED_VERSION, () -> {
             DescribeCluster.Result told = session.call(request);
             boolean knowsVoters = !told.voters.isEmpty() || told.controller == DescribeCluster.Result.NO_CONTROLLER;
-            return Optional.of(knowsVoters ? told : session.callBroker(told.controller, request));
-        } catch (CliException e) {
-            if (e.hasCode(ErrorCode.UNSUPPORTED_VERSION)) {
-                return Optional.empty();
-            }
-            throw e;
-        }
+            return knowsVoters ? told : session.callBroker(told.controller, request);
+        });
     }
 
     /** As {@link #find}, for commands that need a cluster. */
     static DescribeCluster.Result require(Session session) {
         return find(session)
-                .orElseThrow(() -> new CliException(
-                        ExitCode.FAILED,
+                .orElseThrow(() -> CliException.failed(
                         "this broker does not belong to a cluster",
                         "docs/operate/cluster.md says how to make one of it"));
     }
@@ -81,10 +75,8 @@ public record ClusterView(DescribeCluster.Result cluster, List<Replicated> parti
         return cluster.brokers.stream()
                 .filter(broker -> broker.id == id)
                 .findFirst()
-                .orElseThrow(() -> new CliException(
-                        ExitCode.NOT_FOUND,
-                        "the cluster has no broker " + id,
-                        "mini-kafka cluster describe shows its brokers"));
+                .orElseThrow(() -> CliException.notFound(
+                        "the cluster has no broker " + id, "mini-kafka cluster describe shows its brokers"));
     }
 
     /** Whether the broker is neither fenced nor unreachable. */

@@ -1,7 +1,6 @@
 package io.minikafka.cli.cluster;
 
 import io.minikafka.cli.failure.CliException;
-import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.tools.BrokerJar;
 import io.minikafka.cli.tools.BrokerJvm;
@@ -92,8 +91,7 @@ final class LocalBrokers implements AutoCloseable {
                 if (all.stream().allMatch(broker -> ENDED_ON_REQUEST.contains(broker.process.exitValue()))) {
                     return;
                 }
-                throw new CliException(
-                        ExitCode.FAILED, "all brokers have ended", "their logs in " + folder + " say why");
+                throw CliException.failed("all brokers have ended", "their logs in " + folder + " say why");
             }
         }
     }

@@ -2,7 +2,6 @@ package io.minikafka.cli.cluster;
 
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
-import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.common.api.FollowMetadata;
 import io.minikafka.common.rpc.JsonObject;
 import java.util.Optional;
@@ -23,8 +22,7 @@ final class MetadataReader {
 
     MetadataTree first() {
         return next(FIRST_WAIT_MS)
-                .orElseThrow(() -> new CliException(
-                        ExitCode.FAILED,
+                .orElseThrow(() -> CliException.failed(
                         "the broker has no metadata yet",
                         "mini-kafka doctor says whether its cluster has a controller"));
     }
@@ -39,7 +37,6 @@ final class MetadataReader {
     }
 
     static CliException nothingAt(String path) {
-        return new CliException(
-                ExitCode.NOT_FOUND, "there is nothing at " + path, "mini-kafka meta ls / shows what there is");
+        return CliException.notFound("there is nothing at " + path, "mini-kafka meta ls / shows what there is");
     }
 }

@@ -7,7 +7,6 @@ import io.minikafka.admin.ConfigEntry;
 import io.minikafka.admin.Execution;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
-import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.common.api.AlterConfigs;
 import io.minikafka.common.api.CheckLoss;
 import io.minikafka.common.api.Metadata;
@@ -153,8 +152,7 @@ final class ConfigTarget {
         List<String> names = entries.stream().map(ConfigEntry::name).toList();
         if (!names.contains(name)) {
             String options = brokers.loggers ? "--loggers" : isBroker() ? "--broker" : "--group GROUP";
-            throw new CliException(
-                    ExitCode.NOT_FOUND,
+            throw CliException.notFound(
                     (isBroker() ? "the broker" : isTopic() ? "topic " + topic : "group " + brokers.group)
                             + (brokers.loggers ? " has no logger " : " has no config ")
                             + name,

@@ -1,8 +1,6 @@
 package io.minikafka.cli.connection;
 
 import io.minikafka.cli.failure.CliException;
-import io.minikafka.cli.failure.ExitCode;
-import io.minikafka.common.config.Nearest;
 import io.minikafka.common.text.UserText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -70,10 +68,7 @@ public record Contexts(Path folder) {
     /** Reads a context. Fails if there is none of that name. */
     public Context get(String name) {
         if (!Files.exists(file(name))) {
-            throw new CliException(
-                    ExitCode.NOT_FOUND,
-                    "there is no context " + name,
-                    Nearest.hint(name, names(), "mini-kafka context list shows all contexts"));
+            throw CliException.noSuch("context", name, names(), "mini-kafka context list shows all contexts");
         }
         Map<String, String> settings = ConfigFile.read(file(name)).settings();
         String address = settings.remove(ADDRESS);

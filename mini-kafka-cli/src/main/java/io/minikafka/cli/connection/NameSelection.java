@@ -1,7 +1,6 @@
 package io.minikafka.cli.connection;
 
 import io.minikafka.cli.failure.CliException;
-import io.minikafka.cli.failure.ExitCode;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -48,10 +47,8 @@ public final class NameSelection {
     private static List<String> fitting(String pattern, String kind, Collection<String> existing) {
         List<String> names = existing.stream().filter(matching(pattern)).toList();
         if (names.isEmpty()) {
-            throw new CliException(
-                    ExitCode.NOT_FOUND,
-                    "no " + kind + " fits " + pattern,
-                    "mini-kafka " + kind + "s list shows all " + kind + "s");
+            throw CliException.notFound(
+                    "no " + kind + " fits " + pattern, "mini-kafka " + kind + "s list shows all " + kind + "s");
         }
         return names;
     }

@@ -1,7 +1,6 @@
 package io.minikafka.cli.connection;
 
 import io.minikafka.cli.failure.CliException;
-import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.common.client.TokenEndpoint;
 import io.minikafka.common.config.Secret;
 import io.minikafka.common.error.BrokerException;
@@ -127,7 +126,7 @@ public final class SavedTokens {
     void keepFresh(Consumer<String> warn) {
         Optional<String> problem = tryToRenew();
         if (problem.isPresent() && isPast(read(), "expires.ms")) {
-            throw new CliException(ExitCode.FAILED, problem.get(), "");
+            throw CliException.failed(problem.get(), "");
         }
         problem.ifPresent(warn);
         Thread.ofPlatform().name("mini-kafka-token-renewal").daemon().start(() -> renewForEver(problem, warn));
@@ -192,8 +191,7 @@ public final class SavedTokens {
     private JsonObject refresh(Map<String, String> values) {
         String again = "log in again with " + values.get("command");
         if (!values.containsKey("refresh.token")) {
-            throw new CliException(
-                    ExitCode.FAILED,
+            throw CliException.failed(
                     "the token has expired, and the identity provider gave no refresh token",
                     again + "; some providers give one for the scope offline_access");
         }
@@ -270,6 +268,6 @@ public final class SavedTokens {
     }
 
     private CliException unusable(String why) {
-        return new CliException(ExitCode.FAILED, grant + " cannot be used: " + why, "mini-kafka login replaces it");
+        return CliException.failed(grant + " cannot be used: " + why, "mini-kafka login replaces it");
     }
 }

@@ -11,7 +11,6 @@ import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.DescribeCluster;
 import io.minikafka.common.api.ListOffsets;
 import io.minikafka.common.api.Settlement;
-import io.minikafka.common.config.Nearest;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.Json;
@@ -108,14 +107,8 @@ public final class Session implements AutoCloseable {
 
     /** As {@link #call}, for an extra check. Empty if this user may not ask, or if the broker has no security. */
     public <R> Optional<R> getIfServed(RpcCall<R> request) {
-        try {
-            return getIfAllowed(calling(request));
-        } catch (CliException e) {
-            if (e.getCause() instanceof BrokerException refusal && refusal.code() == ErrorCode.SECURITY_DISABLED) {
-                return Optional.empty();
-            }
-            throw e;
-        }
+        return Failures.unless(ErrorCode.SECURITY_DISABLED, () -> getIfAllowed(calling(request)))
+                .orElse(Optional.empty());
     }
 
     /** The client asks again and again, but the user should hear soon if nobody can do what he wants. */
@@ -251,10 +244,7 @@ public final class Session implements AutoCloseable {
                 .map(TopicListing::name)
                 .filter(name -> !name.equals(topic))
                 .toList();
-        return new CliException(
-                ExitCode.NOT_FOUND,
-                "there is no topic " + topic,
-                Nearest.hint(topic, names, "mini-kafka topics list shows all topics"));
+        return CliException.noSuch("topic", topic, names, "mini-kafka topics list shows all topics");
     }
 
     /** The ids of all groups. */
@@ -263,10 +253,7 @@ public final class Session implements AutoCloseable {
     }
 
     public CliException noGroup(String groupId) {
-        return new CliException(
-                ExitCode.NOT_FOUND,
-                "there is no group " + groupId,
-                Nearest.hint(groupId, groupIds(), "mini-kafka groups list shows all groups"));
+        return CliException.noSuch("group", groupId, groupIds(), "mini-kafka groups list shows all groups");
     }
 
     /** Does not wait for requests in flight. */
@@ -276,6 +263,6 @@ public final class Session implements AutoCloseable {
     }
 
     private static boolean isAbout(CompletionException failure, ErrorCode code) {
-        return failure.getCause() instanceof BrokerException && ((BrokerException) failure.getCause()).code() == code;
+        return failure.getCause() instanceof BrokerException refusal && refusal.code() == code;
     }
 }

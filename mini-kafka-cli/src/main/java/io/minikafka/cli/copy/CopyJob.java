@@ -2,7 +2,6 @@ package io.minikafka.cli.copy;
 
 import io.minikafka.admin.TopicDescription;
 import io.minikafka.cli.failure.CliException;
-import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.common.CopyGroup;
 import io.minikafka.common.TopicPartition;
 import java.util.List;
@@ -50,16 +49,14 @@ record CopyJob(String id, TopicDescription source, String target, int targetPart
     }
 
     CliException cannotContinue(String reason) {
-        return new CliException(
-                ExitCode.FAILED,
+        return CliException.failed(
                 "the copy to " + target + " cannot continue: " + reason,
                 "copy to a new topic; or run mini-kafka groups delete " + id()
                         + " and add --append, which starts again and can repeat records");
     }
 
     CliException recreated(String topic) {
-        return new CliException(
-                ExitCode.FAILED,
+        return CliException.failed(
                 "topic " + topic + " was deleted and created again during the copy",
                 "run the command again to see how to go on");
     }

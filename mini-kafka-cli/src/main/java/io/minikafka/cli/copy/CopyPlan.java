@@ -2,7 +2,6 @@ package io.minikafka.cli.copy;
 
 import io.minikafka.cli.connection.StartPlace;
 import io.minikafka.cli.failure.CliException;
-import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.consumer.ConsumerRecord;
 import java.util.ArrayList;
@@ -72,8 +71,7 @@ record CopyPlan(CopyJob job, boolean isFurther, CopyOptions options, SourceReade
         Position at = stored.orElseGet(() -> new Position(Placement.ofNew(job), job.targetPartitions()));
         for (int partition = 0; partition < job.targetPartitions() && !options.appends; partition++) {
             if (at.pendingIn(partition).isEmpty() && targetEnds.get(partition) > at.targetOffset(partition)) {
-                throw new CliException(
-                        ExitCode.FAILED,
+                throw CliException.failed(
                         job.to(partition) + " has had records from offset " + at.targetOffset(partition)
                                 + " on that are not known to be from this copy",
                         "copy to a new topic, or add --append to write after them"
@@ -102,8 +100,7 @@ record CopyPlan(CopyJob job, boolean isFurther, CopyOptions options, SourceReade
     private Range remainderOf(Range range, long firstOffset) {
         long from = Math.min(range.until(), Math.max(range.from(), firstOffset));
         if (from > range.from() && !options.skipsDeleted) {
-            throw new CliException(
-                    ExitCode.FAILED,
+            throw CliException.failed(
                     job.from(range.partition()) + " has deleted the offsets " + range.from() + " to " + (from - 1)
                             + " before they were copied",
                     TopicsCopy.SKIP_DELETED);

@@ -1,7 +1,6 @@
 package io.minikafka.cli.copy;
 
 import io.minikafka.cli.failure.CliException;
-import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.records.Retention;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.consumer.ConsumerRecord;
@@ -111,8 +110,7 @@ final class CopyWarnings {
     private void warn(Cause cause, String text) {
         if (given.add(cause)) {
             if (stops) {
-                throw new CliException(
-                        ExitCode.FAILED, "the copy has stopped: " + text, "--yes accepts that; " + TopicsCopy.AGAIN);
+                throw CliException.failed("the copy has stopped: " + text, "--yes accepts that; " + TopicsCopy.AGAIN);
             }
             output.accept(text);
         }

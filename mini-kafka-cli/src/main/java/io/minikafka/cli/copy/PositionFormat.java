@@ -1,7 +1,6 @@
 package io.minikafka.cli.copy;
 
 import io.minikafka.cli.failure.CliException;
-import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.common.OffsetAndMetadata;
 import java.util.Collection;
 import java.util.Map;
@@ -75,8 +74,7 @@ record PositionFormat(CopyJob job) {
             throw job.cannotContinue("topic " + job.source().name() + " was deleted and created again");
         }
         if (!fields.group("selection").equals(job.selection())) {
-            throw new CliException(
-                    ExitCode.FAILED,
+            throw CliException.failed(
                     "a copy of other records to " + job.target() + " has started at the same time",
                     "run the command again");
         }

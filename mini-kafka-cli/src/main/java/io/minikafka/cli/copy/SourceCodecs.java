@@ -1,6 +1,6 @@
 package io.minikafka.cli.copy;
 
-import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.failure.Failures;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.record.Compression;
 import io.minikafka.common.record.RecordBatch;
@@ -37,14 +37,10 @@ final class SourceCodecs {
     /** Any compressed batch decides, because producers leave a batch uncompressed if it would not shrink. */
     private void sample(int partition, long offset) {
         List<RecordBatch> batches = new ArrayList<>();
-        try {
-            RecordBatches.in(leaders.fetch(job.from(partition), job.source().topicId(), offset, SAMPLE_BYTES))
-                    .forEach(batches::add);
-        } catch (CliException e) {
-            if (!e.hasCode(ErrorCode.OFFSET_OUT_OF_RANGE)) {
-                throw e;
-            }
-        }
+        Failures.unless(
+                        ErrorCode.OFFSET_OUT_OF_RANGE,
+                        () -> leaders.fetch(job.from(partition), job.source().topicId(), offset, SAMPLE_BYTES))
+                .ifPresent(bytes -> RecordBatches.in(bytes).forEach(batches::add));
         batches.removeIf(RecordBatch::isControl);
         if (!batches.isEmpty()) {
             sampled =

@@ -176,8 +176,7 @@ final class TargetTopic {
         int count = topic.partitions().size();
         int least = source.partitions().size();
         if (count < least) {
-            throw new CliException(
-                    ExitCode.FAILED,
+            throw CliException.failed(
                     "topic " + name + " has " + Amount.count(count, "partition") + "; allowed: at least " + least
                             + ", as in " + source.name(),
                     "copy to a new topic, or run mini-kafka topics grow " + name + " -p " + least);

@@ -113,19 +113,15 @@ final class BrokerChecks {
             }
             ReadinessPage page = new ReadinessPage(common);
             if (page.isReady()) {
-                throw new CliException(
-                        e.exitCode(),
+                throw e.reworded(
                         "the broker is ready, but: " + e.getMessage(),
-                        "raise --timeout; a login waits while other clients at this address send wrong passwords for that user",
-                        e);
+                        "raise --timeout; a login waits while other clients at this address send wrong passwords for that user");
             }
             throw page.unavailable()
-                    .orElseGet(() -> new CliException(
-                            e.exitCode(),
+                    .orElseGet(() -> e.reworded(
                             "something listens at " + common.bootstrap() + ", but it does not answer like Mini Kafka: "
                                     + e.getMessage(),
-                            "find out which program uses the port, for example with: ss -ltnp",
-                            e));
+                            "find out which program uses the port, for example with: ss -ltnp"));
         }
     }
 

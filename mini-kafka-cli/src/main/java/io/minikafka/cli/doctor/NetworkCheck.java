@@ -4,7 +4,7 @@ import io.minikafka.admin.MiniKafkaAdmin;
 import io.minikafka.cli.cluster.ClusterView;
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
-import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.failure.Failures;
 import io.minikafka.common.InternalTopics;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.BrokenLink;
@@ -63,29 +63,24 @@ final class NetworkCheck {
     }
 
     static NetworkCheck of(Session session, CommonOptions common) {
-        try {
-            DescribeLinks.Result first = session.call(new DescribeLinks.Request());
-            List<DescribeCluster.Broker> nodes = session.call(new DescribeCluster.Request()).brokers;
-            List<DescribeLinks.Result> answers = new ArrayList<>(List.of(first));
-            if (first.reports.stream().anyMatch(report -> !report.unreachable.isEmpty() || !hasController(report))) {
-                // The first round finds out who answers. After its wait, all have noticed a node that has just ended.
-                List<Integer> answering = askAll(nodes, common).stream()
-                        .map(answer -> answer.reports.get(0).brokerId)
-                        .toList();
-                answers.set(0, session.call(new DescribeLinks.Request()));
-                answers.addAll(askAll(
-                        nodes.stream()
-                                .filter(node -> answering.contains(node.id))
-                                .toList(),
-                        common));
-            }
-            return new NetworkCheck(first.reports.get(0).brokerId, nodes, answers);
-        } catch (CliException e) {
-            if (e.hasCode(ErrorCode.UNSUPPORTED_VERSION)) {
-                return NONE;
-            }
-            throw e;
+        return Failures.unless(ErrorCode.UNSUPPORTED_VERSION, () -> ofCluster(session, common))
+                .orElse(NONE);
+    }
+
+    private static NetworkCheck ofCluster(Session session, CommonOptions common) {
+        DescribeLinks.Result first = session.call(new DescribeLinks.Request());
+        List<DescribeCluster.Broker> nodes = session.call(new DescribeCluster.Request()).brokers;
+        List<DescribeLinks.Result> answers = new ArrayList<>(List.of(first));
+        if (first.reports.stream().anyMatch(report -> !report.unreachable.isEmpty() || !hasController(report))) {
+            // The first round finds out who answers. After its wait, all have noticed a node that has just ended.
+            List<Integer> answering = askAll(nodes, common).stream()
+                    .map(answer -> answer.reports.get(0).brokerId)
+                    .toList();
+            answers.set(0, session.call(new DescribeLinks.Request()));
+            answers.addAll(askAll(
+                    nodes.stream().filter(node -> answering.contains(node.id)).toList(), common));
         }
+        return new NetworkCheck(first.reports.get(0).brokerId, nodes, answers);
     }
 
     /** Leaves out the nodes that do not answer. */

@@ -3,7 +3,6 @@ package io.minikafka.cli.doctor;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.common.api.DescribeRetention;
-import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.List;
 
@@ -24,7 +23,7 @@ final class RetentionCheck {
                 findings.add(Finding.warn(CHECK, difference.message, difference.remedy));
             });
         } catch (CliException e) {
-            if (!(e.getCause() instanceof BrokerException refusal) || refusal.code() != ErrorCode.UNSUPPORTED_VERSION) {
+            if (!e.hasCode(ErrorCode.UNSUPPORTED_VERSION)) {
                 findings.add(Finding.warn(CHECK, "the brokers cannot be compared: " + e.getMessage(), e.next()));
             }
         }

@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Turns each failure into a {@link CliException}: one line that says what is wrong, and the next thing to try. */
@@ -77,6 +78,18 @@ public final class Failures {
         };
     }
 
+    /** The result of the call; empty if the broker refuses it with this code. */
+    public static <T> Optional<T> unless(ErrorCode code, Supplier<T> call) {
+        try {
+            return Optional.of(call.get());
+        } catch (CliException e) {
+            if (e.hasCode(code)) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
     /** Java gives the most common reasons only by the exception's class. */
     private static String withReason(FileSystemException failure) {
         return failure.getReason() != null
@@ -102,29 +115,11 @@ public final class Failures {
             case GROUP_ID_NOT_FOUND -> as(ExitCode.NOT_FOUND, failure, "mini-kafka groups list shows all groups");
             case SUBJECT_NOT_FOUND, VERSION_NOT_FOUND, SCHEMA_NOT_FOUND ->
                 as(ExitCode.NOT_FOUND, failure, "mini-kafka schemas list shows all subjects, or the versions of one");
-            case INCOMPATIBLE_SCHEMA ->
-                as(ExitCode.FAILED, failure, "mini-kafka schemas set SUBJECT --compatibility LEVEL changes the rule");
             case RESOURCE_NOT_FOUND ->
                 as(
                         ExitCode.NOT_FOUND,
                         failure,
                         "mini-kafka users list shows all users, mini-kafka tokens list all tokens");
-            case TOPIC_ALREADY_EXISTS ->
-                as(ExitCode.FAILED, failure, "mini-kafka topics describe shows it, --if-not-exists accepts it");
-            case NON_EMPTY_GROUP ->
-                as(
-                        ExitCode.FAILED,
-                        failure,
-                        ErrorDetail.QUEUE.of(failure).isPresent()
-                                ? "mini-kafka queues delete removes the queue"
-                                : "stop its members; mini-kafka groups describe shows them");
-            case INVALID_CONFIG -> as(ExitCode.FAILED, failure, aboutSettings(ErrorDetail.SETTING.of(failure)));
-            case MESSAGE_TOO_LARGE ->
-                as(
-                        ExitCode.FAILED,
-                        failure,
-                        higherLimit(ErrorDetail.SETTING.of(failure).orElse("")));
-            case KAFKA_STORAGE_ERROR -> as(ExitCode.FAILED, failure, DOCTOR);
             case TOPIC_AUTHORIZATION_FAILED,
                     GROUP_AUTHORIZATION_FAILED,
                     CLUSTER_AUTHORIZATION_FAILED,
@@ -134,16 +129,28 @@ public final class Failures {
                         MissingPermission.named(line(failure), failure, purpose),
                         MissingPermission.advice(failure, purpose),
                         failure);
-            case SASL_AUTHENTICATION_FAILED, ILLEGAL_SASL_STATE -> as(ExitCode.FAILED, failure, aboutRefusal(failure));
+            default -> as(ExitCode.FAILED, failure, advice(reason, failure));
+        };
+    }
+
+    private static String advice(ErrorCode reason, BrokerException failure) {
+        return switch (reason) {
+            case INCOMPATIBLE_SCHEMA -> "mini-kafka schemas set SUBJECT --compatibility LEVEL changes the rule";
+            case TOPIC_ALREADY_EXISTS -> "mini-kafka topics describe shows it, --if-not-exists accepts it";
+            case NON_EMPTY_GROUP ->
+                ErrorDetail.QUEUE.of(failure).isPresent()
+                        ? "mini-kafka queues delete removes the queue"
+                        : "stop its members; mini-kafka groups describe shows them";
+            case INVALID_CONFIG -> aboutSettings(ErrorDetail.SETTING.of(failure));
+            case MESSAGE_TOO_LARGE ->
+                higherLimit(ErrorDetail.SETTING.of(failure).orElse(""));
+            case KAFKA_STORAGE_ERROR -> DOCTOR;
+            case SASL_AUTHENTICATION_FAILED, ILLEGAL_SASL_STATE -> aboutRefusal(failure);
             case UNSUPPORTED_SASL_MECHANISM ->
-                as(
-                        ExitCode.FAILED,
-                        failure,
-                        ErrorDetail.MECHANISMS.of(failure).equals(Optional.of("OAUTHBEARER")) ? TOKEN : MECHANISM);
-            case KAFKA_INVALID_REQUEST -> as(ExitCode.FAILED, failure, wantsTls(failure) ? LOGIN : "");
-            case INVALID_RECORD ->
-                as(ExitCode.FAILED, failure, "mini-kafka configs show TOPIC shows what the topic accepts");
-            default -> as(ExitCode.FAILED, failure, "");
+                ErrorDetail.MECHANISMS.of(failure).equals(Optional.of("OAUTHBEARER")) ? TOKEN : MECHANISM;
+            case KAFKA_INVALID_REQUEST -> wantsTls(failure) ? LOGIN : "";
+            case INVALID_RECORD -> "mini-kafka configs show TOPIC shows what the topic accepts";
+            default -> "";
         };
     }
 

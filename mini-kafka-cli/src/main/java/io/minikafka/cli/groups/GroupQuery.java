@@ -26,9 +26,7 @@ final class GroupQuery {
             groups.addAll(session.call(new DescribeGroups.Request(some)).groups);
         }
         for (DescribeGroups.Group group : groups) {
-            if (group.error.isPresent() && group.error.get().code != ErrorCode.GROUP_ID_NOT_FOUND) {
-                throw session.failure(group.error.get().exception());
-            }
+            session.requireNone(group.error.filter(error -> error.code != ErrorCode.GROUP_ID_NOT_FOUND));
             if (isMissing(group)) {
                 throw session.noGroup(group.groupId);
             }

@@ -69,8 +69,7 @@ public final class GroupsDelete extends ClientCommand {
                 .filter(one -> one.partition.topic().equals(topic))
                 .toList());
         if (part.partitions.isEmpty()) {
-            throw new CliException(
-                    ExitCode.NOT_FOUND, "group " + group.groupId + " has no committed offsets in " + topic, "");
+            throw CliException.notFound("group " + group.groupId + " has no committed offsets in " + topic, "");
         }
         return part;
     }

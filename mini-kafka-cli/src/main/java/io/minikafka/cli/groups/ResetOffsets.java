@@ -118,8 +118,7 @@ final class ResetOffsets {
     private void checkDirection(TopicPartition partition, OffsetReset reset) {
         long old = reset.oldOffset().orElse(-1);
         if (isForwardOnly && reset.newOffset() < old) {
-            throw new CliException(
-                    ExitCode.FAILED,
+            throw CliException.failed(
                     "the offset of " + partition + " would move back from " + old + " to " + reset.newOffset(),
                     "the group has already passed that position, so nothing was changed");
         }

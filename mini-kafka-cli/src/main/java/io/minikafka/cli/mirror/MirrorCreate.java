@@ -107,7 +107,7 @@ public final class MirrorCreate extends ClientCommand {
             if (e.hasCode(ErrorCode.REQUEST_TIMED_OUT, ErrorCode.NETWORK_EXCEPTION)) {
                 String next = "the mirror may have been created even so; mini-kafka mirror describe " + name
                         + " shows whether it exists";
-                throw new CliException(e.exitCode(), e.getMessage(), next, e);
+                throw e.withNext(next);
             }
             throw e;
         }
@@ -153,6 +153,6 @@ public final class MirrorCreate extends ClientCommand {
 
     private CliException lacksTopics() {
         String next = "mini-kafka mirror describe " + name + " says why";
-        return new CliException(ExitCode.FAILED, "mirror " + name + " runs, but does not copy all topics", next);
+        return CliException.failed("mirror " + name + " runs, but does not copy all topics", next);
     }
 }

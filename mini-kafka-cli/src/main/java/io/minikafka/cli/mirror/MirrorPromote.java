@@ -87,8 +87,7 @@ public final class MirrorPromote extends ClientCommand {
             mirrors.report(name, "would be promoted at once, and leave this behind; nothing was changed");
         } else if (mirror.state != MirrorState.PAUSED && !mirror.lastError.isEmpty()) {
             note(mirrors, mirror.obstacles);
-            throw new CliException(
-                    ExitCode.FAILED,
+            throw CliException.failed(
                     "mirror " + name + " would not be promoted, because it cannot examine its source: "
                             + mirror.lastError,
                     "try again when the source is available, or fail over without it with --force");
@@ -119,8 +118,7 @@ public final class MirrorPromote extends ClientCommand {
 
     private CliException refusal(Mirrors mirrors, MirrorDescription mirror, String predicate) {
         note(mirrors, mirror.obstacles);
-        return new CliException(
-                ExitCode.FAILED,
+        return CliException.failed(
                 "mirror " + name + " " + predicate + ", because something would stay behind",
                 "resolve what is listed above and promote it again, or accept it with --force");
     }

@@ -47,7 +47,7 @@ final class MirrorVerify {
             List<TopicVerdict> topics = ask(mirrors, VerifyMirror.Request.plan(name, named))
                     .list("topics", planned -> new TopicVerdict(planned, assumesCompaction));
             if (topics.isEmpty()) {
-                throw new CliException(ExitCode.FAILED, "mirror " + name + " has no topic to compare", "");
+                throw CliException.failed("mirror " + name + " has no topic to compare", "");
             }
             allOffsets = topics.stream()
                     .flatMap(topic -> topic.partitions.stream())
@@ -141,8 +141,7 @@ final class MirrorVerify {
         long failed = topics.stream().filter(topic -> topic.result().fails()).count();
         if (failed > 0) {
             boolean differs = topics.stream().anyMatch(topic -> topic.result() == Result.DIFFERENT);
-            throw new CliException(
-                    ExitCode.FAILED,
+            throw CliException.failed(
                     "mirror " + name + (differs ? " differs from its source: " : " is not verified: ") + failed + " of "
                             + Amount.count(topics.size(), "topic") + " failed",
                     differs

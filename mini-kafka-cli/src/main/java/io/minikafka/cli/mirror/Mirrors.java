@@ -3,12 +3,10 @@ package io.minikafka.cli.mirror;
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
-import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Interrupts;
 import io.minikafka.cli.terminal.Progress;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.api.VerifyMirror;
-import io.minikafka.common.config.Nearest;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.mirror.CreatedMirror;
@@ -47,8 +45,7 @@ final class Mirrors implements AutoCloseable {
     MirrorDescription get(String name) {
         return find(name).orElseThrow(() -> {
             List<String> names = all().stream().map(mirror -> mirror.name).toList();
-            String next = Nearest.hint(name, names, "mini-kafka mirror list shows all mirrors");
-            return new CliException(ExitCode.NOT_FOUND, "there is no mirror " + name, next);
+            return CliException.noSuch("mirror", name, names, "mini-kafka mirror list shows all mirrors");
         });
     }
 
@@ -69,7 +66,7 @@ final class Mirrors implements AutoCloseable {
             return session.call(request).fields;
         } catch (CliException e) {
             if (e.getCause() instanceof BrokerException cause && cause.code() == ErrorCode.INVALID_CONFIG) {
-                throw new CliException(e.exitCode(), cause.getMessage(), "", e);
+                throw e.reworded(cause.getMessage(), "");
             }
             throw e;
         }
@@ -81,7 +78,7 @@ final class Mirrors implements AutoCloseable {
             return session.get(future);
         } catch (CliException e) {
             if (e.hasCode(ErrorCode.INVALID_CONFIG)) {
-                throw new CliException(e.exitCode(), e.getMessage(), "", e);
+                throw e.withNext("");
             }
             throw e;
         }
@@ -132,7 +129,7 @@ final class Mirrors implements AutoCloseable {
                 LockSupport.parkNanos(POLL_NANOS);
             }
         } catch (CliException e) {
-            throw new CliException(e.exitCode(), e.getMessage(), next, e);
+            throw e.withNext(next);
         } finally {
             progress.clear();
         }
@@ -143,7 +140,7 @@ final class Mirrors implements AutoCloseable {
     static MirrorDescription require(MirrorState state, String name, Optional<MirrorDescription> found) {
         String text = "another command has changed mirror " + name + ": it is "
                 + found.map(MirrorText::status).orElse("deleted");
-        return found.filter(now -> now.state == state).orElseThrow(() -> new CliException(ExitCode.FAILED, text, ""));
+        return found.filter(now -> now.state == state).orElseThrow(() -> CliException.failed(text, ""));
     }
 
     private Optional<MirrorDescription> find(String name) {

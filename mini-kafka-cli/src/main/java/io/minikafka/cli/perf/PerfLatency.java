@@ -118,8 +118,7 @@ public final class PerfLatency extends ClientCommand {
                 }
             }
         }
-        throw new CliException(
-                ExitCode.FAILED,
+        throw CliException.failed(
                 "a record did not come back in " + limitNanos / 1_000_000 + " ms",
                 "mini-kafka doctor looks for the cause");
     }

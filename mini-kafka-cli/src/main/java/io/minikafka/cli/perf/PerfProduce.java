@@ -80,11 +80,8 @@ public final class PerfProduce extends ClientCommand {
             progress.clear();
             if (failure.get() != null) {
                 CliException told = Failures.of(failure.get(), AclOperation.WRITE);
-                throw new CliException(
-                        told.exitCode(),
-                        told.getMessage() + "; " + Amount.count(written.get(), "record") + " written",
-                        told.next(),
-                        told);
+                throw told.reworded(
+                        told.getMessage() + "; " + Amount.count(written.get(), "record") + " written", told.next());
             }
             report(new Throughput(records, records * size, seconds));
         }

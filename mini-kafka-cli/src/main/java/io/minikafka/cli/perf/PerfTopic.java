@@ -43,7 +43,7 @@ final class PerfTopic {
                     throw e;
                 }
                 if (!create) {
-                    throw new CliException(e.exitCode(), e.getMessage(), "--create creates it", e);
+                    throw e.withNext("--create creates it");
                 }
                 session.get(session.admin().createTopic(new NewTopic(name)));
                 return partitions(session);

@@ -72,8 +72,7 @@ record JobRunner(
                     return JobResult.notRun(AcknowledgeType.RELEASE, failure.getMessage());
                 }
                 if (isFirst) {
-                    report.say(job.name() + " waits until the registry gives its schema: " + failure.getMessage()
-                            + (failure.next().isEmpty() ? "" : "; " + failure.next()));
+                    report.say(job.name() + " waits until the registry gives its schema: " + failure.text());
                 }
             }
         }

@@ -45,8 +45,7 @@ final class LetterSteps implements AutoCloseable {
         this.topic = QueueQuery.value(
                 session.get(session.admin().describeGroupConfigs(groupId)), QueueQuery.DEAD_LETTER_TOPIC);
         if (topic.isEmpty()) {
-            throw new CliException(
-                    ExitCode.FAILED,
+            throw CliException.failed(
                     "queue " + groupId + " has no dead-letter topic",
                     "mini-kafka queues set GROUP --dead-letters TOPIC gives it one");
         }

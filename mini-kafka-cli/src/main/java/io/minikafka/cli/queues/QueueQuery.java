@@ -5,14 +5,12 @@ import io.minikafka.admin.GroupListing;
 import io.minikafka.admin.GroupType;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
-import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.common.QueueCount;
 import io.minikafka.common.QueueLimit;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.ApiRequest;
 import io.minikafka.common.api.DescribeQueues;
 import io.minikafka.common.api.QueueDefaults;
-import io.minikafka.common.config.Nearest;
 import io.minikafka.common.error.ErrorCode;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -78,18 +76,14 @@ public final class QueueQuery {
     public static DescribeQueues.Group describe(Session session, String id) {
         return find(session, List.of(id)).stream().findFirst().orElseThrow(() -> {
             requireNoConsumerGroup(session, id);
-            return new CliException(
-                    ExitCode.NOT_FOUND,
-                    "there is no queue " + id,
-                    Nearest.hint(id, ids(session), "mini-kafka queues list shows all queues"));
+            return CliException.noSuch("queue", id, ids(session), "mini-kafka queues list shows all queues");
         });
     }
 
     /** For an id that no share group has. */
     public static void requireNoConsumerGroup(Session session, String id) {
         if (session.groupIds().contains(id)) {
-            throw new CliException(
-                    ExitCode.FAILED, id + " is a consumer group, not a queue", "mini-kafka groups describe shows it");
+            throw CliException.failed(id + " is a consumer group, not a queue", "mini-kafka groups describe shows it");
         }
     }
 

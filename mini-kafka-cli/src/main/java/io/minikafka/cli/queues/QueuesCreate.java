@@ -95,10 +95,8 @@ public final class QueuesCreate extends ClientCommand {
     /** Sets only these configs, changes no topic, and lets the queue start in the topic where its configs say. */
     public static void startGroup(Session session, String groupId, String topic, Map<String, String> configs) {
         if (create(session, new CreateQueue.Request(groupId, topic, -1, -1, configs, true)).hasOtherWorkers) {
-            throw new CliException(
-                    ExitCode.FAILED,
-                    "queue " + groupId + " cannot get the topic " + topic + " while it has workers",
-                    "stop them first");
+            throw CliException.failed(
+                    "queue " + groupId + " cannot get the topic " + topic + " while it has workers", "stop them first");
         }
     }
 

@@ -88,8 +88,8 @@ public final class QueuesDeadLetters extends ClientCommand {
                         session, new CountDeadLetters.Request(List.of(groupId)), () -> {})
                 .groups
                 .get(0);
-        List<LetterRange> settled = counted.settled.orElseThrow(() -> new CliException(
-                ExitCode.FAILED, "the states of the dead letters are unknown", counted.reason.orElse("")));
+        List<LetterRange> settled = counted.settled.orElseThrow(
+                () -> CliException.failed("the states of the dead letters are unknown", counted.reason.orElse("")));
         Map<String, List<LetterRange>> ranges = Map.of("retried", counted.retried, "discarded", counted.discarded);
         byte[] own = groupId.getBytes(StandardCharsets.UTF_8);
         for (LetterRange range : ranges.getOrDefault(state, settled)) {

@@ -67,8 +67,7 @@ public final class QueuesPurge extends ClientCommand {
     /** Limits the purge to the jobs of this description. */
     private List<AlterOffsets.Partition> counted(Session session, DescribeQueues.Group queue) {
         if (QueueQuery.isLagUnknown(queue)) {
-            throw new CliException(
-                    ExitCode.FAILED,
+            throw CliException.failed(
                     "the jobs of queue " + groupId
                             + " cannot be counted, because no leader answers for a partition; nothing was changed",
                     "mini-kafka queues describe shows which");
@@ -96,11 +95,9 @@ public final class QueuesPurge extends ClientCommand {
         if (!errors.isEmpty()) {
             CliException first = session.failure(errors.get(0).exception());
             int purged = isDryRun ? 0 : all.size() - errors.size();
-            throw new CliException(
-                    first.exitCode(),
+            throw first.reworded(
                     first.getMessage() + "; " + purged + " of " + Amount.count(all.size(), "partition") + " purged",
-                    first.next(),
-                    first);
+                    first.next());
         }
     }
 }

@@ -79,8 +79,7 @@ public final class QueuesRedrive extends ClientCommand {
             Settlement done = plan.records() == 0 || dryRun ? plan : steps.apply(plan, "copied");
             report(steps, done.records(), plan.skipped(), plan.targets);
             if (plan.skipped() > 0) {
-                throw new CliException(
-                        ExitCode.FAILED,
+                throw CliException.failed(
                         Amount.count(plan.skipped(), "dead letter")
                                 + " left pending: without a copy of the record, or from a topic that the queue does not read",
                         "if a topic was deleted and created again, mini-kafka queues create " + groupId
@@ -115,8 +114,7 @@ public final class QueuesRedrive extends ClientCommand {
     private static void requireNoOtherReaders(Session session, Settlement plan) {
         plan.uncheckedTopics.forEach(topic -> QueueQuery.consumedBy(session, topic)); // names the missing permission
         if (!plan.otherReaders.isEmpty()) {
-            throw new CliException(
-                    ExitCode.FAILED,
+            throw CliException.failed(
                     Settlement.aboutReaders(plan.targets, plan.otherReaders) + "; nothing was changed",
                     "--force copies them anyway; mini-kafka queues delete or groups delete removes a group that nobody needs");
         }

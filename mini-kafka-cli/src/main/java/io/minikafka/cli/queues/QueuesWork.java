@@ -214,8 +214,7 @@ public final class QueuesWork extends ClientCommand {
     /** Exit code 0 would tell a script or a supervisor that the work is done. */
     private void endWithoutReader(long done) {
         if (done < max && !stopping) {
-            throw new CliException(
-                    ExitCode.FAILED, "standard output cannot be written, so this worker takes no more jobs", "");
+            throw CliException.failed("standard output cannot be written, so this worker takes no more jobs", "");
         }
     }
 

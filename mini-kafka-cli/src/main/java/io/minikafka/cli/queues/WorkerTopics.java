@@ -2,7 +2,6 @@ package io.minikafka.cli.queues;
 
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
-import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.common.api.DescribeQueues;
 import io.minikafka.common.config.Nearest;
 import java.util.List;
@@ -15,8 +14,7 @@ record WorkerTopics(Session session, String groupId) {
     List<String> ofQueue() {
         Set<String> topics = QueueQuery.topics(QueueQuery.describe(session, groupId));
         if (topics.isEmpty()) {
-            throw new CliException(
-                    ExitCode.NOT_FOUND,
+            throw CliException.notFound(
                     "queue " + groupId + " has no topic yet, or none that this user may see",
                     "name the topic after the group");
         }

@@ -4,7 +4,6 @@ import io.minikafka.cli.acls.KnownUsers;
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
-import io.minikafka.cli.failure.Failures;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.acl.UserNames;
 import io.minikafka.common.api.AlterQuotas;
@@ -89,13 +88,8 @@ final class QuotaTarget {
 
     /** Returns the quotas that the target has afterwards. */
     private static List<DescribeQuotas.Quotas> send(Session session, AlterQuotas.Change change, boolean validateOnly) {
-        session.call(new AlterQuotas.Request(List.of(change), validateOnly))
-                .changes
-                .get(0)
-                .error
-                .ifPresent(error -> {
-                    throw Failures.of(error.exception());
-                });
+        AlterQuotas.Result result = session.call(new AlterQuotas.Request(List.of(change), validateOnly));
+        session.requireNone(result.changes.get(0).error);
         return find(session, change.user, change.clientId);
     }
 

@@ -2,7 +2,6 @@ package io.minikafka.cli.records;
 
 import io.minikafka.cli.csv.CsvOutput;
 import io.minikafka.cli.failure.CliException;
-import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Output;
 import io.minikafka.cli.terminal.SafeText;
@@ -75,8 +74,7 @@ final class Counts implements RecordSink {
         bytes += value.bytes() == null ? 0 : value.bytes().length;
         if (groups.size() == MAX_VALUES || bytes > MAX_BYTES) {
             String name = by.orElseThrow().name();
-            throw new CliException(
-                    ExitCode.FAILED,
+            throw CliException.failed(
                     name + " has too many different values to count; allowed: " + Amount.count(MAX_VALUES) + ", with "
                             + Amount.bytes(MAX_BYTES) + " in all",
                     "select fewer records, or use --format '{" + name + "}' | sort | uniq -c");

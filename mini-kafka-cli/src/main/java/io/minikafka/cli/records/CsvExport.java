@@ -2,7 +2,6 @@ package io.minikafka.cli.records;
 
 import io.minikafka.cli.csv.CsvOutput;
 import io.minikafka.cli.failure.CliException;
-import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.common.record.Header;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -129,8 +128,7 @@ final class CsvExport implements RecordSink {
     }
 
     private static CliException misfit(DecodedRecord record, String cause) {
-        return new CliException(
-                ExitCode.FAILED,
+        return CliException.failed(
                 "the value at " + record.stored().topicPartition() + ":"
                         + record.stored().offset() + " " + cause
                         + ", unlike the first values, which gave the columns; the output is incomplete",

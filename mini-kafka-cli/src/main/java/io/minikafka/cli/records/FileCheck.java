@@ -113,13 +113,12 @@ final class FileCheck {
     }
 
     private static CliException withNothingWritten(CliException e) {
-        return new CliException(e.exitCode(), e.getMessage() + NOTHING, e.next(), e);
+        return e.reworded(e.getMessage() + NOTHING, e.next());
     }
 
     private static void requireFit(RecordSource source, int bytes, Key<?> setting, long limit) {
         if (bytes > limit) {
-            throw new CliException(
-                    ExitCode.FAILED,
+            throw CliException.failed(
                     source.place() + ": the record takes " + bytes + " bytes; allowed: " + setting.name() + " " + limit
                             + " (MESSAGE_TOO_LARGE)",
                     "--set " + setting.name() + "=BYTES raises this limit of the producer");

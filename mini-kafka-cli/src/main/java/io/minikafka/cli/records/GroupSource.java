@@ -1,7 +1,6 @@
 package io.minikafka.cli.records;
 
 import io.minikafka.cli.failure.CliException;
-import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.common.OffsetAndMetadata;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
@@ -95,13 +94,11 @@ final class GroupSource implements Source {
         if (ends.isEmpty() && toEnd.isPresent() && System.nanoTime() - startNanos > assignmentTimeoutNanos) {
             requireCoordinator();
             if (consumer.groupMetadata().generationId() <= 0) {
-                throw new CliException(
-                        ExitCode.FAILED,
+                throw CliException.failed(
                         "this consumer could not join the group",
                         "mini-kafka doctor looks for the cause, such as a full disk");
             }
-            throw new CliException(
-                    ExitCode.FAILED,
+            throw CliException.failed(
                     "the group has assigned no partition to this consumer; other members own them",
                     "mini-kafka groups describe shows the owners; --follow waits until they leave");
         }

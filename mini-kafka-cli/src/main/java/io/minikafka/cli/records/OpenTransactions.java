@@ -2,7 +2,6 @@ package io.minikafka.cli.records;
 
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
-import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.mirror.MirroredTopics;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Streams;
@@ -62,8 +61,7 @@ public final class OpenTransactions {
             } else if (streams.interrupts().happened()) {
                 throw streams.interrupts().explanation().orElseThrow();
             } else if (waited.compareTo(session.timeout) >= 0) {
-                throw new CliException(
-                        ExitCode.FAILED,
+                throw CliException.failed(
                         "an open transaction has not ended within " + Amount.time(session.timeout.toMillis())
                                 + " (--timeout), so the result would be incomplete",
                         describe(session, awaited.keySet()).orElse("mini-kafka transactions list shows it"));

@@ -173,7 +173,7 @@ public final class Produce implements Callable<Integer> {
         try {
             Confirmation.require(streams, "Write the records anyway?", "");
         } catch (CliException e) {
-            throw new CliException(e.exitCode(), "not confirmed", "", e);
+            throw e.reworded("not confirmed", "");
         }
     }
 
@@ -223,7 +223,7 @@ public final class Produce implements Callable<Integer> {
             }
             if (!create) {
                 String next = (e.next().startsWith("did you") ? e.next() + " " : "") + "--create creates a new topic";
-                throw new CliException(e.exitCode(), e.getMessage(), next, e);
+                throw e.withNext(next);
             }
             createTopic(then);
             return checkNewTopic();

@@ -74,12 +74,10 @@ final class ProduceLoop {
         progress.clear();
         records.finish(allRead);
         if (badLine != null) {
-            throw new CliException(
-                    badLine.exitCode(),
+            throw badLine.reworded(
                     badLine.getMessage() + "; " + Amount.count(records.written(), "record") + " before it "
                             + (records.written() == 1 ? "was" : "were") + " written",
-                    badLine.next(),
-                    badLine);
+                    badLine.next());
         }
         if (!allRead) {
             throw stopped();

@@ -120,12 +120,10 @@ final class SentRecords {
         producer.flush();
         CliException first = failure;
         if (first != null) {
-            throw new CliException(
-                    first.exitCode(),
+            throw first.reworded(
                     first.getMessage() + "; " + Amount.count(written.get(), last.unit())
                             + " written, not acknowledged: " + unwritten().text(last.number(), !allRead),
-                    first.next(),
-                    first);
+                    first.next());
         }
     }
 
@@ -152,8 +150,7 @@ final class SentRecords {
                 return;
             }
             CliException told = Failures.of(exception, AclOperation.WRITE);
-            failure = new CliException(
-                    told.exitCode(), place + ": " + told.getMessage(), next(told, written.get()), told);
+            failure = told.reworded(place + ": " + told.getMessage(), next(told, written.get()));
         }
         Duration left = timeout.minusNanos(System.nanoTime() - sentNanos);
         producer.close(left.isNegative() ? Duration.ZERO : left);

@@ -2,7 +2,6 @@ package io.minikafka.cli.records;
 
 import io.minikafka.admin.ConfigEntry;
 import io.minikafka.cli.failure.CliException;
-import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.records.RecordSource.Place;
 import java.util.HashMap;
 import java.util.List;
@@ -29,8 +28,7 @@ final class TopicLimits {
 
     void requireSize(Place place, long bytes) {
         if (bytes > number(MAX_BYTES)) {
-            throw new CliException(
-                    ExitCode.FAILED,
+            throw CliException.failed(
                     place + ": the record takes " + bytes + " bytes; allowed: " + MAX_BYTES + " " + number(MAX_BYTES)
                             + " (MESSAGE_TOO_LARGE)",
                     "mini-kafka configs set " + topic + " " + MAX_BYTES + "=BYTES raises this limit of the topic");
@@ -43,8 +41,7 @@ final class TopicLimits {
 
     void requireNoKeyNeeded(Place place) {
         if (isCompacted()) {
-            throw new CliException(
-                    ExitCode.FAILED,
+            throw CliException.failed(
                     place + " has no key; allowed: records with a key, because " + topic + " is compacted",
                     "--key-field, --key-separator, --key or \"key\" of --json gives a record a key");
         }
@@ -53,8 +50,7 @@ final class TopicLimits {
     void requireTimestamp(Place place, long timestamp, long nowMs) {
         String limit = timestamp < nowMs ? BEFORE : AFTER;
         if ("CreateTime".equals(configs.get("message.timestamp.type")) && Math.abs(timestamp - nowMs) > number(limit)) {
-            throw new CliException(
-                    ExitCode.FAILED,
+            throw CliException.failed(
                     place + " has the timestamp " + timestamp + "; allowed: at most " + number(limit) + " ms "
                             + (timestamp < nowMs ? "before" : "after") + " the present time (INVALID_TIMESTAMP)",
                     "mini-kafka configs set " + topic + " " + limit + "=MS raises this limit of the topic");

@@ -1,7 +1,6 @@
 package io.minikafka.cli.schemas;
 
 import io.minikafka.cli.failure.CliException;
-import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.common.schema.SchemaMode;
 import io.minikafka.common.schema.SchemaReference;
 import io.minikafka.common.schema.SchemaVersion;
@@ -148,6 +147,6 @@ record ImportPlan(List<Step> steps, Map<String, SubjectSettings> settings, Expor
     }
 
     private static CliException refusal(String message) {
-        return new CliException(ExitCode.FAILED, message + "; nothing was changed", "");
+        return CliException.failed(message + "; nothing was changed", "");
     }
 }

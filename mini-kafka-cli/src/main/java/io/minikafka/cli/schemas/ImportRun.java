@@ -152,7 +152,7 @@ final class ImportRun {
                     .isPresent()) {
                 return Optional.of(what + ": " + e.getMessage());
             }
-            throw new CliException(e.exitCode(), what + ": " + e.getMessage(), afterFailure, e);
+            throw e.reworded(what + ": " + e.getMessage(), afterFailure);
         }
     }
 

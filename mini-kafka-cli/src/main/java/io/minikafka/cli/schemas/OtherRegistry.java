@@ -131,8 +131,7 @@ final class OtherRegistry {
             return false;
         }
         if (!skipsContexts) {
-            throw new CliException(
-                    ExitCode.FAILED,
+            throw CliException.failed(
                     "subject " + subject
                             + " is in a context, whose ids mean other schemas here, so its records could be misread; nothing was changed",
                     "--skip-contexts goes on without such subjects");
@@ -171,8 +170,7 @@ final class OtherRegistry {
     /** Fails if there are such configs. It is called when all else is done. */
     void requireWholeConfigs() {
         if (!leftOut.isEmpty()) {
-            throw new CliException(
-                    ExitCode.FAILED,
+            throw CliException.failed(
                     "that registry has configs that are not supported here, and only these are left out",
                     "check that no client depends on them before you change schema.registry.url");
         }
@@ -275,6 +273,6 @@ final class OtherRegistry {
     }
 
     private CliException failure(String path, String reason) {
-        return new CliException(ExitCode.FAILED, "cannot read " + path + " of " + url + ": " + reason, "");
+        return CliException.failed("cannot read " + path + " of " + url + ": " + reason, "");
     }
 }

@@ -3,7 +3,6 @@ package io.minikafka.cli.schemas;
 import io.minikafka.admin.SchemaAdmin;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
-import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.common.formats.FormatException;
 import io.minikafka.common.formats.Formats;
 import io.minikafka.common.formats.ParsedSchema;
@@ -153,8 +152,7 @@ final class ProtoImports {
         for (ProtoFile.Import one : file.imports()) {
             Optional<Import> need = find(one);
             if (need.isEmpty() && !one.isOptional()) {
-                throw new CliException(
-                        ExitCode.FAILED,
+                throw CliException.failed(
                         file.source() + " imports " + one.name() + ", and the registry has no subject of that name",
                         path.advice(one.name()));
             }
@@ -230,8 +228,7 @@ final class ProtoImports {
             }
             return one.parsed;
         } catch (FormatException e) {
-            throw new CliException(
-                    ExitCode.FAILED,
+            throw CliException.failed(
                     (one.file == null ? one.name : one.file.source()) + " is no valid PROTOBUF schema: "
                             + e.getMessage(),
                     "");

@@ -102,7 +102,7 @@ public final class SchemasAdd extends ClientCommand {
             return status;
         } catch (CliException e) {
             if (e.hasCode(ErrorCode.INVALID_SCHEMA)) {
-                throw new CliException(e.exitCode(), e.getMessage(), advice(schema), e);
+                throw e.withNext(advice(schema));
             }
             throw e;
         }
@@ -154,8 +154,7 @@ public final class SchemasAdd extends ClientCommand {
         }
         List<String> reasons = imports.isAllStored() ? List.of() : imports.check(main);
         if (!reasons.isEmpty()) {
-            throw new CliException(
-                    ExitCode.FAILED,
+            throw CliException.failed(
                     "the schema is not compatible with " + subject + ", and nothing was added: "
                             + String.join("; ", reasons),
                     "");

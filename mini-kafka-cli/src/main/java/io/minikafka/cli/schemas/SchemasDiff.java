@@ -3,7 +3,6 @@ package io.minikafka.cli.schemas;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.connection.SessionCommand;
 import io.minikafka.cli.failure.CliException;
-import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.common.formats.ParsedSchema;
 import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.schema.SchemaVersion;
@@ -66,8 +65,7 @@ public final class SchemasDiff extends SessionCommand {
     private int previous(Session session) {
         List<SchemaVersion> all = session.get(session.admin().schemas().listSchemas(subject));
         if (all.size() < 2) {
-            throw new CliException(
-                    ExitCode.NOT_FOUND, subject + " has only one version", "mini-kafka schemas show prints it");
+            throw CliException.notFound(subject + " has only one version", "mini-kafka schemas show prints it");
         }
         return all.get(all.size() - 2).version;
     }

@@ -129,12 +129,11 @@ public final class SchemasImport extends ClientCommand {
                 ? "all other versions would be imported; nothing was changed"
                 : "all other versions are imported, and another import skips them";
         if (refusals.size() == 1) {
-            throw new CliException(ExitCode.FAILED, refusals.get(0), next);
+            throw CliException.failed(refusals.get(0), next);
         }
         if (!refusals.isEmpty()) {
             print(refusals);
-            throw new CliException(
-                    ExitCode.FAILED,
+            throw CliException.failed(
                     Amount.count(run.refusedVersions.size(), "version") + " of " + versions
                             + (run.refusedSettings.isEmpty()
                                     ? ""

@@ -4,7 +4,6 @@ import io.minikafka.admin.Admin;
 import io.minikafka.admin.MiniKafkaAdmin;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
-import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.api.DescribeBroker;
 import java.util.HashMap;
@@ -26,8 +25,8 @@ record Caller(String principal, List<String> groups, String host) {
                     .filter(connection -> connection.clientName.orElse("").contains(id))
                     .map(own -> new Caller(own.principal, own.groups, host(own.remote)))
                     .findFirst()
-                    .orElseThrow(() -> new CliException(
-                            ExitCode.FAILED, "the broker does not say which user runs this command", "try again"));
+                    .orElseThrow(() ->
+                            CliException.failed("the broker does not say which user runs this command", "try again"));
         }
     }
 

@@ -5,6 +5,7 @@ import io.minikafka.admin.TopicListing;
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.failure.Failures;
 import io.minikafka.cli.queues.QueueQuery;
 import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.TopicPartition;
@@ -154,14 +155,8 @@ final class ClusterState {
 
     /** Empty if the broker does not use ACLs. */
     Optional<List<Acl>> acls() {
-        try {
-            return Optional.of(session.get(session.admin().listAcls(AclFilter.ALL)));
-        } catch (CliException e) {
-            if (e.hasCode(ErrorCode.SECURITY_DISABLED)) {
-                return Optional.empty();
-            }
-            throw e;
-        }
+        return Failures.unless(
+                ErrorCode.SECURITY_DISABLED, () -> session.get(session.admin().listAcls(AclFilter.ALL)));
     }
 
     DescribeUsers.Result users() {

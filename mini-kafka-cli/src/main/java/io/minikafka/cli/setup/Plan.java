@@ -183,15 +183,14 @@ final class Plan {
             if (e.exitCode() == ExitCode.UNREACHABLE) {
                 throw e;
             }
-            String text = e.getMessage() + (e.next().isEmpty() ? "" : "; " + e.next());
             if (options.dryRun
                     && e.hasCode(
                             ErrorCode.TOPIC_AUTHORIZATION_FAILED,
                             ErrorCode.GROUP_AUTHORIZATION_FAILED,
                             ErrorCode.CLUSTER_AUTHORIZATION_FAILED)) {
-                warn(text);
+                warn(e.text());
             } else {
-                problems.add(ErrorDetail.SETTING.of(e).map(lines::get).orElse(line), text);
+                problems.add(ErrorDetail.SETTING.of(e).map(lines::get).orElse(line), e.text());
             }
             return false;
         }

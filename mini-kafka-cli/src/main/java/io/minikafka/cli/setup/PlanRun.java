@@ -121,7 +121,7 @@ final class PlanRun {
             change.requests().run();
         } catch (CliException e) {
             mayBeMore = true;
-            throw new CliException(e.exitCode(), "cannot " + change.title() + ": " + e.getMessage(), "", e);
+            throw e.reworded("cannot " + change.title() + ": " + e.getMessage(), "");
         }
         applied++;
         printJson(change);
@@ -151,7 +151,7 @@ final class PlanRun {
             writer.accept(streams.out());
             streams.out().flush();
         } catch (CliException e) {
-            throw new CliException(e.exitCode(), e.getMessage(), applied == 0 ? "nothing was changed" : progress(), e);
+            throw e.withNext(applied == 0 ? "nothing was changed" : progress());
         }
     }
 }

@@ -4,7 +4,6 @@ import io.minikafka.cli.acls.LockoutGuard;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.connection.SessionCommand;
 import io.minikafka.cli.failure.CliException;
-import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.common.api.DeleteToken;
 import io.minikafka.common.api.DescribeUsers;
@@ -41,8 +40,8 @@ public final class TokensRemove extends SessionCommand {
                 .filter(user -> user.tokens.stream().anyMatch(token -> token.id.equals(id)))
                 .map(user -> user.name)
                 .findFirst()
-                .orElseThrow(() -> new CliException(
-                        ExitCode.NOT_FOUND, "there is no token " + id, "mini-kafka tokens list shows all of them"));
+                .orElseThrow(() ->
+                        CliException.notFound("there is no token " + id, "mini-kafka tokens list shows all of them"));
     }
 
     private void say(String line) {

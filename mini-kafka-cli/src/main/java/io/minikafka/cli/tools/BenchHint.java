@@ -1,7 +1,6 @@
 package io.minikafka.cli.tools;
 
 import io.minikafka.cli.failure.CliException;
-import io.minikafka.cli.failure.ExitCode;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -15,8 +14,7 @@ public final class BenchHint implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        throw new CliException(
-                ExitCode.FAILED,
+        throw CliException.failed(
                 "this program does not include bench",
                 ("./mini-kafka bench " + String.join(" ", names)).strip() + " builds and runs it in the source folder");
     }

@@ -1,7 +1,6 @@
 package io.minikafka.cli.tools;
 
 import io.minikafka.cli.failure.CliException;
-import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Interrupts;
 import io.minikafka.common.config.NativeExecutable;
 import java.io.File;
@@ -77,7 +76,7 @@ public final class BrokerJar {
 
     private List<String> onJava(List<String> jvmOptions) {
         if (!Files.exists(jar)) {
-            throw new CliException(ExitCode.FAILED, "there is no " + jar, "./mini-kafka builds it, or mvn -B package");
+            throw CliException.failed("there is no " + jar, "./mini-kafka builds it, or mvn -B package");
         }
         List<String> command = new ArrayList<>(List.of(java.toString(), BrokerJvm.options(jar)));
         command.addAll(jvmOptions);

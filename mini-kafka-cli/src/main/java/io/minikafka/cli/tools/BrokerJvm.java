@@ -1,7 +1,6 @@
 package io.minikafka.cli.tools;
 
 import io.minikafka.cli.failure.CliException;
-import io.minikafka.cli.failure.ExitCode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -41,7 +40,7 @@ public final class BrokerJvm {
         return switch (jit) {
             case "", "quick" -> List.of("-XX:TieredStopAtLevel=1");
             case "full" -> List.of();
-            default -> throw new CliException(ExitCode.FAILED, "MINI_KAFKA_JIT is " + jit, "set it to quick or full");
+            default -> throw CliException.failed("MINI_KAFKA_JIT is " + jit, "set it to quick or full");
         };
     }
 }

@@ -3,7 +3,6 @@ package io.minikafka.cli.tools;
 import io.minikafka.cli.connection.Issuer;
 import io.minikafka.cli.connection.SavedTokens;
 import io.minikafka.cli.failure.CliException;
-import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.failure.ShellWord;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.client.TokenEndpoint;
@@ -176,7 +175,7 @@ final class DeviceFlow {
                 interval *= 2;
             }
         } while (System.nanoTime() - deadlineNanos < 0);
-        throw new CliException(ExitCode.FAILED, problem, "nothing was saved; repeat the command for a new code");
+        throw CliException.failed(problem, "nothing was saved; repeat the command for a new code");
     }
 
     /** The browser may be signed in as somebody else. Which claim the broker uses is not known here. */

@@ -110,7 +110,7 @@ public final class Login extends ClientCommand {
         InetSocketAddress broker = Reach.require(common);
         Optional<ErrorCode> refusal = LocalBroker.refusal(broker);
         if (refusal.isEmpty()) {
-            throw new CliException(ExitCode.FAILED, "the broker at " + common.bootstrap() + " needs no login", "");
+            throw CliException.failed("the broker at " + common.bootstrap() + " needs no login", "");
         }
         Optional<String> firstPassword = hasIssuer ? Optional.empty() : firstPassword();
         Map<String, String> settings = new HashMap<>();
@@ -257,7 +257,7 @@ public final class Login extends ClientCommand {
             } else if (caFile != null && Failures.isAboutTls(refusal)) {
                 advice = "; check that --ca-file has the authority of this broker";
             }
-            throw new CliException(refusal.exitCode(), refusal.getMessage(), "nothing was saved" + advice, refusal);
+            throw refusal.withNext("nothing was saved" + advice);
         }
     }
 }

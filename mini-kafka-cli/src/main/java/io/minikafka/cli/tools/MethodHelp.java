@@ -1,7 +1,6 @@
 package io.minikafka.cli.tools;
 
 import io.minikafka.cli.failure.CliException;
-import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.OpenRpc;
 import io.minikafka.common.config.Nearest;
@@ -31,8 +30,7 @@ final class MethodHelp {
         JsonObject method = objects(document, "methods").stream()
                 .filter(one -> one.string("name").equals(name))
                 .findFirst()
-                .orElseThrow(() -> new CliException(
-                        ExitCode.NOT_FOUND,
+                .orElseThrow(() -> CliException.notFound(
                         "this version has no method " + name,
                         Nearest.hint(
                                 name,

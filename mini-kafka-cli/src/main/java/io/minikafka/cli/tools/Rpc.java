@@ -94,8 +94,7 @@ public final class Rpc extends ClientCommand {
         try {
             return session.admin().rpc(method, text).join();
         } catch (CompletionException e) {
-            if (e.getCause() instanceof BrokerException
-                    && ((BrokerException) e.getCause()).code() == ErrorCode.METHOD_NOT_FOUND) {
+            if (e.getCause() instanceof BrokerException refusal && refusal.code() == ErrorCode.METHOD_NOT_FOUND) {
                 throw new CliException(
                         ExitCode.NOT_FOUND,
                         "the broker has no method " + method,

@@ -180,22 +180,17 @@ public final class TopicsCheck extends ClientCommand {
                     .filter(damage -> !damage.repairing)
                     .findFirst()
                     .orElse(found.get(0));
-            throw new CliException(
-                    ExitCode.FAILED,
-                    "found damage in " + Amount.count(found.size(), "place"),
-                    DamageText.remedy(worst));
+            throw CliException.failed(
+                    "found damage in " + Amount.count(found.size(), "place"), DamageText.remedy(worst));
         }
         if (replicasWithLoss > 0) {
-            throw new CliException(
-                    ExitCode.FAILED,
+            throw CliException.failed(
                     "found no damage in the files, but a loss in " + Amount.count(replicasWithLoss, "replica"),
                     "the broker's log says more. " + LossText.REMEDY + ". " + LossText.DISMISS);
         }
         if (!unchecked.isEmpty()) {
-            throw new CliException(
-                    ExitCode.FAILED,
-                    "found no damage, but could not check every replica",
-                    "the reasons are listed above");
+            throw CliException.failed(
+                    "found no damage, but could not check every replica", "the reasons are listed above");
         }
         if (!common.json()) {
             streams.out()

@@ -4,9 +4,9 @@ import io.minikafka.admin.Execution;
 import io.minikafka.admin.NewTopic;
 import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
+import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.common.config.SettingText;
-import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.JsonObject;
 import java.util.LinkedHashMap;
@@ -65,7 +65,7 @@ public final class TopicsCreate extends ClientCommand {
                     .createTopics(wanted, dryRun ? Execution.DRY_RUN : Execution.APPLY)
                     .values();
             for (NewTopic topic : wanted) {
-                boolean isNew = session.get(isNew(created.get(topic.name())));
+                boolean isNew = isNew(session, created.get(topic.name()));
                 report(topic.name(), isNew);
                 if (!isNew) {
                     TopicDifferences.warning(session, topic).ifPresent(streams::warn);
@@ -75,19 +75,17 @@ public final class TopicsCreate extends ClientCommand {
         return ExitCode.OK;
     }
 
-    /** The result is false if the topic exists already and {@code --if-not-exists} accepts it. */
-    private CompletableFuture<Boolean> isNew(CompletableFuture<Void> created) {
-        return created.handle((done, failure) -> {
-                    if (failure == null) {
-                        return CompletableFuture.completedFuture(true);
-                    }
-                    boolean exists = failure instanceof BrokerException refused
-                            && refused.code() == ErrorCode.TOPIC_ALREADY_EXISTS;
-                    return exists && ifNotExists
-                            ? CompletableFuture.completedFuture(false)
-                            : CompletableFuture.<Boolean>failedFuture(failure);
-                })
-                .thenCompose(result -> result);
+    /** False if the topic exists already and {@code --if-not-exists} accepts it. */
+    private boolean isNew(Session session, CompletableFuture<Void> created) {
+        try {
+            session.get(created);
+            return true;
+        } catch (CliException e) {
+            if (ifNotExists && e.hasCode(ErrorCode.TOPIC_ALREADY_EXISTS)) {
+                return false;
+            }
+            throw e;
+        }
     }
 
     private void report(String name, boolean isNew) {

@@ -102,15 +102,10 @@ public final class TopicsGrow extends ClientCommand {
                     .growth
                     .orElseThrow();
         } catch (CliException e) {
-            throw new CliException(
-                    e.exitCode(),
-                    e.getMessage(),
-                    (e.next().isEmpty() ? "try again" : e.next()) + "; --force skips this check",
-                    e);
+            throw e.withNext((e.next().isEmpty() ? "try again" : e.next()) + "; --force skips this check");
         }
         if (growth.objection.isPresent()) {
-            throw new CliException(
-                    ExitCode.FAILED,
+            throw CliException.failed(
                     growth.objection.get() + "; nothing was changed",
                     "--force adds them anyway; first read \"Continue after a topic has grown\" in docs/guides/kafka-streams.md");
         }

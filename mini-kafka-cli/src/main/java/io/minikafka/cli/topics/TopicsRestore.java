@@ -5,13 +5,13 @@ import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.connection.StartPlace;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.failure.Failures;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Output;
 import io.minikafka.cli.terminal.Progress;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.common.api.DescribeTopicRestore;
 import io.minikafka.common.api.RestoreTopic;
-import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -82,7 +82,7 @@ public final class TopicsRestore extends ClientCommand {
             progress.clear();
         }
         if (!result.failure.isEmpty()) {
-            throw new CliException(ExitCode.FAILED, result.failure, "");
+            throw CliException.failed(result.failure, "");
         }
         if (common.json()) {
             streams.out().json(result);
@@ -139,13 +139,8 @@ public final class TopicsRestore extends ClientCommand {
 
     /** Empty if the broker of the run has stopped. */
     private static Optional<DescribeTopicRestore.Result> describe(Session session, String id) {
-        return session.retrying(() -> session.get(session.calling(new DescribeTopicRestore.Request(id))
-                .handle((result, failure) -> {
-                    if (failure != null && BrokerException.of(failure).code() != ErrorCode.RESOURCE_NOT_FOUND) {
-                        throw BrokerException.of(failure);
-                    }
-                    return Optional.ofNullable(result);
-                })));
+        return session.retrying(() -> Failures.unless(
+                ErrorCode.RESOURCE_NOT_FOUND, () -> session.call(new DescribeTopicRestore.Request(id))));
     }
 
     private void print(DescribeTopicRestore.Result result) {

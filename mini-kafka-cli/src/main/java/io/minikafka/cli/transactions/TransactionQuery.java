@@ -2,14 +2,12 @@ package io.minikafka.cli.transactions;
 
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
-import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.failure.Failures;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.DescribeProducers;
 import io.minikafka.common.api.DescribeTransactions;
 import io.minikafka.common.api.ListTransactions;
-import io.minikafka.common.config.Nearest;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.List;
@@ -37,10 +35,8 @@ final class TransactionQuery {
         List<String> ids = session.call(new ListTransactions.Request(-1)).transactions.stream()
                 .map(one -> one.transactionalId)
                 .toList();
-        return new CliException(
-                ExitCode.NOT_FOUND,
-                "there is no transactional id " + transactionalId,
-                Nearest.hint(transactionalId, ids, "mini-kafka transactions list shows all of them"));
+        return CliException.noSuch(
+                "transactional id", transactionalId, ids, "mini-kafka transactions list shows all of them");
     }
 
     /** The producers that a partition remembers. */
@@ -48,9 +44,7 @@ final class TransactionQuery {
         DescribeProducers.Partition found = session.call(new DescribeProducers.Request(List.of(partition)))
                 .partitions
                 .get(0);
-        if (found.error.isPresent()) {
-            throw Failures.of(found.error.get().exception());
-        }
+        session.requireNone(found.error);
         return found.producers;
     }
 

@@ -4,7 +4,6 @@ import io.minikafka.cli.connection.PartitionName;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.connection.SessionCommand;
 import io.minikafka.cli.failure.CliException;
-import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.AbortTransaction;
@@ -74,8 +73,7 @@ public final class TransactionsAbort extends SessionCommand {
     }
 
     private static CliException nothingOpen(String what) {
-        return new CliException(
-                ExitCode.FAILED, what, "mini-kafka transactions list --open-for 0s shows the open ones");
+        return CliException.failed(what, "mini-kafka transactions list --open-for 0s shows the open ones");
     }
 
     private void abort(String what, Runnable request) {

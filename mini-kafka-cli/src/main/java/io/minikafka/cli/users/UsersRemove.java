@@ -12,7 +12,6 @@ import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.UserNames;
 import io.minikafka.common.api.DeleteUser;
 import io.minikafka.common.api.DescribeUsers;
-import io.minikafka.common.config.Nearest;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -77,12 +76,9 @@ public final class UsersRemove extends ClientCommand {
 
     private CliException notStored(List<DescribeUsers.User> users, Optional<Namesake> namesake) {
         if (namesake.isPresent()) {
-            return new CliException(ExitCode.NOT_FOUND, namesake.get().user().refusal(), "");
+            return CliException.notFound(namesake.get().user().refusal(), "");
         }
         List<String> names = users.stream().map(each -> each.name).toList();
-        return new CliException(
-                ExitCode.NOT_FOUND,
-                "there is no user " + name,
-                Nearest.hint(name, names, "mini-kafka users list shows all users"));
+        return CliException.noSuch("user", name, names, "mini-kafka users list shows all users");
     }
 }
