@@ -120,8 +120,7 @@ public final class AclNames {
 
     /** A request to an unused registry would create its topic in a cluster. */
     private List<String> listSubjects() {
-        if (session.get(session.admin().listTopics()).stream()
-                .noneMatch(topic -> topic.name().equals(ParsedSchemas.TOPIC))) {
+        if (!session.hasTopic(ParsedSchemas.TOPIC)) {
             return List.of();
         }
         return session

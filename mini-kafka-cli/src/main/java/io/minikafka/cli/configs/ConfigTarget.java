@@ -9,12 +9,10 @@ import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.common.api.AlterConfigs;
 import io.minikafka.common.api.CheckLoss;
-import io.minikafka.common.api.Metadata;
 import io.minikafka.common.config.Nearest;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
 
 /** What a {@code configs} command is about: a topic, a group, the settings of brokers, or the loggers of one. */
@@ -138,9 +136,8 @@ final class ConfigTarget {
     }
 
     private static int onlyBroker(Session session) {
-        List<Integer> ids = session.call(new Metadata.Request(Optional.of(List.of()), false)).brokers.stream()
-                .map(broker -> broker.id)
-                .toList();
+        List<Integer> ids =
+                session.metadata().brokers.stream().map(broker -> broker.id).toList();
         if (ids.size() != 1) {
             throw CliException.usage("each broker has loggers of its own", "add --broker-id with one of " + ids);
         }

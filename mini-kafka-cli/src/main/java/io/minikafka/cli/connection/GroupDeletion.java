@@ -10,8 +10,7 @@ public final class GroupDeletion {
 
     /** Fails if the user may not delete one of them. */
     public static void requirePermitted(Session session, List<String> ids) {
-        for (int from = 0; from < ids.size(); from += ApiRequest.MAX_NAMES) {
-            List<String> some = ids.subList(from, Math.min(ids.size(), from + ApiRequest.MAX_NAMES));
+        for (List<String> some : Session.inParts(ids, ApiRequest.MAX_NAMES)) {
             for (DeleteGroups.Deleted group : session.call(new DeleteGroups.Request(List.of(), some)).groups) {
                 session.requireNone(group.error);
             }

@@ -1,15 +1,19 @@
 package io.minikafka.cli.connection;
 
+import io.minikafka.admin.Admin;
 import io.minikafka.admin.GroupListing;
 import io.minikafka.admin.MiniKafkaAdmin;
+import io.minikafka.admin.TopicDescription;
 import io.minikafka.admin.TopicListing;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.failure.Failures;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.api.ApiVersions;
 import io.minikafka.common.api.DescribeCluster;
 import io.minikafka.common.api.ListOffsets;
+import io.minikafka.common.api.Metadata;
 import io.minikafka.common.api.Settlement;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -20,6 +24,7 @@ import io.minikafka.common.rpc.RpcError;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +38,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /** An admin client for commands, which wait for each answer. Failures are {@link CliException}s. */
@@ -137,9 +143,8 @@ public final class Session implements AutoCloseable {
 
     /** Whether the broker belongs to a cluster that cannot elect a controller, as far as it tells this user. */
     public Optional<LostQuorum> lostQuorum() {
-        DescribeCluster.Request request = new DescribeCluster.Request();
-        return admin.rpc(request.methodName(), Json.text(request))
-                .thenApply(answer -> LostQuorum.of(request.readResult(object(answer))))
+        return askDirectly(admin, new DescribeCluster.Request())
+                .thenApply(LostQuorum::of)
                 .exceptionally(failure -> Optional.empty())
                 .join();
     }
@@ -212,9 +217,20 @@ public final class Session implements AutoCloseable {
         return get(calling(request, object(Json.text(request)).with("forwardTo", (long) brokerId)));
     }
 
+    /** The broker that the client reaches answers for itself alone, so the request waits for no other one. */
+    public static <R> CompletableFuture<R> askDirectly(Admin admin, RpcCall<R> request) {
+        return admin.rpc(request.methodName(), Json.text(request))
+                .thenApply(result -> request.readResult(object(result)));
+    }
+
     private <R> CompletableFuture<R> calling(RpcCall<R> request, JsonObject params) {
         return admin.rpc(request.methodName(), Json.text(params))
                 .thenApply(result -> request.readResult(object(result)));
+    }
+
+    /** Cuts a list into consecutive parts, for requests that take at most {@code size} elements. */
+    public static <T> List<List<T>> inParts(Collection<T> all, int size) {
+        return all.stream().gather(Gatherers.windowFixed(size)).toList();
     }
 
     public static JsonObject object(String json) {
@@ -239,8 +255,31 @@ public final class Session implements AutoCloseable {
         }
     }
 
+    /** Describes a topic. If it does not exist, the error suggests the most similar name. */
+    public TopicDescription topic(String name) {
+        return getOfTopic(name, admin.describeTopic(name));
+    }
+
+    /** All that this user may see, including the internal ones. */
+    public List<TopicListing> topics() {
+        return get(admin.listTopics());
+    }
+
+    public boolean hasTopic(String name) {
+        return topics().stream().anyMatch(topic -> topic.name().equals(name));
+    }
+
+    /** Without topics. */
+    public Metadata.Result metadata() {
+        return call(new Metadata.Request(Optional.of(List.of()), false));
+    }
+
+    public ApiVersions.Result versions() {
+        return call(new ApiVersions.Request(Optional.empty(), Optional.empty()));
+    }
+
     public CliException noTopic(String topic) {
-        List<String> names = get(admin.listTopics()).stream()
+        List<String> names = topics().stream()
                 .map(TopicListing::name)
                 .filter(name -> !name.equals(topic))
                 .toList();

@@ -87,8 +87,7 @@ public final class TopicsCopy extends ClientCommand {
         streams.interrupts().explain("stopped before any record was copied", "run the command again");
         configs.replaceAll(SettingText::toNumber);
         try (Session session = new Session(common, AclOperation.READ)) {
-            TopicDescription source =
-                    session.getOfTopic(sourceName, session.admin().describeTopic(sourceName));
+            TopicDescription source = session.topic(sourceName);
             OptionalInt wanted = partitions == null ? OptionalInt.empty() : OptionalInt.of(partitions);
             TargetTopic target = TargetTopic.plan(session, source, targetName, wanted, configs);
             CopyJob first = CopyJob.first(source, target, options.selection(filter));

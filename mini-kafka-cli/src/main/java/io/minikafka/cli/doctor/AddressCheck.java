@@ -18,7 +18,7 @@ record AddressCheck(Session session, CommonOptions common) {
             "set advertised.host and advertised.port of the broker to an address under which clients reach it";
 
     List<Finding> findings(String clusterId) {
-        List<Metadata.Broker> brokers = session.call(new Metadata.Request(Optional.of(List.of()), false)).brokers;
+        List<Metadata.Broker> brokers = session.metadata().brokers;
         return brokers.stream()
                 .map(broker -> finding(address(broker), clusterId, brokers.size() > 1))
                 .toList();

@@ -55,7 +55,7 @@ final class BrokerChecks {
     }
 
     private void addContents(List<Finding> findings, ApiVersions.Result broker, NetworkCheck network) {
-        List<TopicListing> topics = session.get(session.admin().listTopics());
+        List<TopicListing> topics = session.topics();
         Collection<TopicDescription> described = describe(topics);
         findings.addAll(new ClusterChecks(session).findings(described, network));
         RetentionCheck.addTo(findings, session);
@@ -129,7 +129,7 @@ final class BrokerChecks {
         long fastest = Long.MAX_VALUE;
         for (int i = 0; i < ROUND_TRIPS; i++) {
             long start = System.nanoTime();
-            session.call(new ApiVersions.Request(Optional.empty(), Optional.empty()));
+            session.versions();
             fastest = Math.min(fastest, System.nanoTime() - start);
         }
         String found = "broker " + broker.brokerId + " of cluster " + broker.clusterId + " at " + common.bootstrap()

@@ -25,8 +25,7 @@ final class BucketChecks {
     static List<Finding> findings(Session session) {
         DescribeBucket.Request request = new DescribeBucket.Request();
         // The first request is not forwarded, so a cluster without a bucket does not wait for a broker that has failed.
-        boolean hasBucket = session.getIfAllowed(session.admin().rpc(request.methodName(), "{}"))
-                .map(result -> request.readResult(Session.object(result)))
+        boolean hasBucket = session.getIfAllowed(Session.askDirectly(session.admin(), request))
                 .map(bucket -> !bucket.url.isEmpty() || !bucket.faults.isEmpty())
                 .orElse(false);
         if (!hasBucket) {

@@ -32,8 +32,7 @@ final class GroupChecks {
         List<Finding> findings = new ArrayList<>();
         Map<String, Integer> others = new TreeMap<>();
         boolean hasMore = false;
-        for (int from = 0; from < ids.size(); from += AT_ONCE) {
-            List<String> some = ids.subList(from, Math.min(ids.size(), from + AT_ONCE));
+        for (List<String> some : Session.inParts(ids, AT_ONCE)) {
             for (DescribeGroups.Group group : session.call(new DescribeGroups.Request(some)).groups) {
                 Optional<Finding> problem = problem(group, common);
                 if (problem.isPresent() && findings.size() < MOST_SHOWN) {

@@ -85,15 +85,14 @@ final class NetworkCheck {
 
     /** Leaves out the nodes that do not answer. */
     private static List<DescribeLinks.Result> askAll(List<DescribeCluster.Broker> nodes, CommonOptions common) {
-        DescribeLinks.Request request = new DescribeLinks.Request();
         List<MiniKafkaAdmin> admins = nodes.stream()
                 .map(node ->
                         new MiniKafkaAdmin(common.at(ClusterView.address(node)).adminSettings()))
                 .toList();
         try {
             List<CompletableFuture<Optional<DescribeLinks.Result>>> answers = admins.stream()
-                    .map(admin -> admin.rpc(request.methodName(), "{}")
-                            .thenApply(result -> Optional.of(request.readResult(Session.object(result))))
+                    .map(admin -> Session.askDirectly(admin, new DescribeLinks.Request())
+                            .thenApply(Optional::of)
                             .exceptionallyCompose(
                                     failure -> new CompletableFuture<>()) // the wait lets its last report age
                             .completeOnTimeout(Optional.empty(), WAIT_MS, TimeUnit.MILLISECONDS))

@@ -3,10 +3,8 @@ package io.minikafka.cli.doctor;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.common.api.DescribeBroker;
-import io.minikafka.common.api.Metadata;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** Shows the problems that brokers have with their certificates, identity providers and durability. Each broker knows only its own. */
 final class SecurityChecks {
@@ -14,7 +12,7 @@ final class SecurityChecks {
 
     /** @param asked the answer of the broker to which the command is connected */
     static List<Finding> findings(Session session, DescribeBroker.Result asked) {
-        List<Integer> others = session.call(new Metadata.Request(Optional.of(List.of()), false)).brokers.stream()
+        List<Integer> others = session.metadata().brokers.stream()
                 .map(broker -> broker.id)
                 .filter(id -> id != asked.brokerId)
                 .toList();

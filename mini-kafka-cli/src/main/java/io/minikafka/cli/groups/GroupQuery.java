@@ -21,8 +21,7 @@ final class GroupQuery {
     /** Describes groups in the given order. Fails if one of them does not exist. */
     static List<DescribeGroups.Group> describe(Session session, List<String> groupIds) {
         List<DescribeGroups.Group> groups = new ArrayList<>();
-        for (int from = 0; from < groupIds.size(); from += AT_ONCE) {
-            List<String> some = groupIds.subList(from, Math.min(groupIds.size(), from + AT_ONCE));
+        for (List<String> some : Session.inParts(groupIds, AT_ONCE)) {
             groups.addAll(session.call(new DescribeGroups.Request(some)).groups);
         }
         for (DescribeGroups.Group group : groups) {

@@ -41,7 +41,7 @@ public final class GroupsPruneConfigs extends ClientCommand {
     public Integer call() {
         try (Session session = new Session(common, AclOperation.ALTER_CONFIGS)) {
             List<AlterConfigs.Topic> changes = new ArrayList<>();
-            for (List<String> some : chunks(configured(session))) {
+            for (List<String> some : Session.inParts(configured(session), AT_ONCE)) {
                 changes.addAll(removals(session, missing(session, some)));
             }
             if (!common.json()) {
@@ -51,7 +51,7 @@ public final class GroupsPruneConfigs extends ClientCommand {
                 consent.ask(streams, "Remove the configs of " + Amount.count(changes.size(), "group") + "?");
             }
             List<AlterConfigs.Topic> removed = new ArrayList<>();
-            for (List<AlterConfigs.Topic> some : chunks(changes)) {
+            for (List<AlterConfigs.Topic> some : Session.inParts(changes, AT_ONCE)) {
                 removed.addAll(remove(session, some));
             }
             report(removed);
@@ -109,14 +109,6 @@ public final class GroupsPruneConfigs extends ClientCommand {
                     .forEach(outcome -> session.requireNone(outcome.error));
         }
         return due;
-    }
-
-    private static <T> List<List<T>> chunks(List<T> all) {
-        List<List<T>> chunks = new ArrayList<>();
-        for (int from = 0; from < all.size(); from += AT_ONCE) {
-            chunks.add(all.subList(from, Math.min(all.size(), from + AT_ONCE)));
-        }
-        return chunks;
     }
 
     private void show(List<AlterConfigs.Topic> changes) {

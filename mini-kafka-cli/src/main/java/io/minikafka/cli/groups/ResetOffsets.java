@@ -179,7 +179,7 @@ final class ResetOffsets {
         for (String text : chosen) {
             int colon = text.indexOf(':');
             String name = colon < 0 ? text : text.substring(0, colon);
-            TopicDescription topic = session.getOfTopic(name, session.admin().describeTopic(name));
+            TopicDescription topic = session.topic(name);
             if (colon < 0) {
                 topic.partitions().forEach(p -> partitions.add(new TopicPartition(name, p.partition())));
             } else {

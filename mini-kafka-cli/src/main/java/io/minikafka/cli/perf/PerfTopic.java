@@ -37,7 +37,7 @@ final class PerfTopic {
     int require(CommonOptions common, AclOperation purpose) {
         try (Session session = new Session(common, purpose)) {
             try {
-                return partitions(session);
+                return session.topic(name).partitions().size();
             } catch (CliException e) {
                 if (e.exitCode() != ExitCode.NOT_FOUND) {
                     throw e;
@@ -46,14 +46,8 @@ final class PerfTopic {
                     throw e.withNext("--create creates it");
                 }
                 session.get(session.admin().createTopic(new NewTopic(name)));
-                return partitions(session);
+                return session.topic(name).partitions().size();
             }
         }
-    }
-
-    private int partitions(Session session) {
-        return session.getOfTopic(name, session.admin().describeTopic(name))
-                .partitions()
-                .size();
     }
 }

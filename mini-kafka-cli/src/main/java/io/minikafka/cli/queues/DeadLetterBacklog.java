@@ -3,7 +3,6 @@ package io.minikafka.cli.queues;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.common.api.CountDeadLetters;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -14,10 +13,7 @@ import java.util.Optional;
 public record DeadLetterBacklog(String topic, long records, boolean isExact) {
     /** Empty if the queue has no such topic, the user may not see it, or one of its partitions has no leader. */
     public static Optional<DeadLetterBacklog> of(Session session, String groupId) {
-        CountDeadLetters.Group counted = QueueMethods.call(
-                        session, new CountDeadLetters.Request(List.of(groupId)), () -> {})
-                .groups
-                .get(0);
+        CountDeadLetters.Group counted = QueueMethods.countDeadLetters(session, groupId);
         return counted.deadLetterTopic
                 .filter(topic -> counted.pending.isPresent())
                 .map(topic -> new DeadLetterBacklog(topic, counted.pending.getAsLong(), counted.exact));

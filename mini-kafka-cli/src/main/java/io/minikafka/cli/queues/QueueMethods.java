@@ -3,10 +3,12 @@ package io.minikafka.cli.queues;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.common.api.CountDeadLetters;
 import io.minikafka.common.api.Settlement;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.RpcCall;
+import java.util.List;
 
 /** Calls the broker's methods for queues. */
 final class QueueMethods {
@@ -23,6 +25,12 @@ final class QueueMethods {
 
     private static CliException usage(BrokerException refusal) {
         return new CliException(ExitCode.USAGE, refusal.getMessage(), "", refusal);
+    }
+
+    static CountDeadLetters.Group countDeadLetters(Session session, String groupId) {
+        return call(session, new CountDeadLetters.Request(List.of(groupId)), () -> {})
+                .groups
+                .get(0);
     }
 
     /**

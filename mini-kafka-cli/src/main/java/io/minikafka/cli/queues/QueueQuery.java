@@ -59,8 +59,7 @@ public final class QueueQuery {
 
     private static List<DescribeQueues.Group> findOnce(Session session, List<String> ids) {
         List<DescribeQueues.Group> groups = new ArrayList<>();
-        for (int from = 0; from < ids.size(); from += ApiRequest.MAX_NAMES) {
-            List<String> some = ids.subList(from, Math.min(ids.size(), from + ApiRequest.MAX_NAMES));
+        for (List<String> some : Session.inParts(ids, ApiRequest.MAX_NAMES)) {
             for (DescribeQueues.Group group : session.call(new DescribeQueues.Request(some)).groups) {
                 if (group.error.isEmpty()) {
                     groups.add(group);

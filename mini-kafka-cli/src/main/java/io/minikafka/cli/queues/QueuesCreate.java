@@ -79,8 +79,7 @@ public final class QueuesCreate extends ClientCommand {
 
     /** If the topic or its configs are hidden, the broker refuses the queue. */
     private boolean isCompacted(Session session) {
-        return session.get(session.admin().listTopics()).stream()
-                        .anyMatch(one -> one.name().equals(topic))
+        return session.hasTopic(topic)
                 && session.getIfAllowed(session.admin().describeConfigs(topic))
                         .filter(configs -> QueueQuery.value(configs, "cleanup.policy")
                                 .toLowerCase(Locale.ROOT)

@@ -84,10 +84,7 @@ public final class QueuesDeadLetters extends ClientCommand {
     }
 
     private void readSettled(Session session, LetterReader reader, Consumer<ConsumerRecord<byte[], byte[]>> each) {
-        CountDeadLetters.Group counted = QueueMethods.call(
-                        session, new CountDeadLetters.Request(List.of(groupId)), () -> {})
-                .groups
-                .get(0);
+        CountDeadLetters.Group counted = QueueMethods.countDeadLetters(session, groupId);
         List<LetterRange> settled = counted.settled.orElseThrow(
                 () -> CliException.failed("the states of the dead letters are unknown", counted.reason.orElse("")));
         Map<String, List<LetterRange>> ranges = Map.of("retried", counted.retried, "discarded", counted.discarded);

@@ -64,8 +64,7 @@ public final class QueuesSet extends ClientCommand {
     }
 
     private static void provideDeadLetterTopic(Session session, String name) {
-        if (session.get(session.admin().listTopics()).stream()
-                .anyMatch(topic -> topic.name().equals(name))) {
+        if (session.hasTopic(name)) {
             Map<String, String> own = session.get(session.admin().describeConfigs(name)).stream()
                     .filter(config -> config.source() == ConfigEntry.Source.TOPIC)
                     .collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value));

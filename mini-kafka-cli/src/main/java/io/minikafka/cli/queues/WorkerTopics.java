@@ -27,7 +27,7 @@ record WorkerTopics(Session session, String groupId) {
      * @throws CliException if a topic does not exist, or if the group is a consumer group
      */
     List<String> warningsAbout(List<String> topics) {
-        topics.forEach(topic -> session.getOfTopic(topic, session.admin().describeTopic(topic)));
+        topics.forEach(session::topic);
         Optional<DescribeQueues.Group> group =
                 QueueQuery.find(session, List.of(groupId)).stream().findFirst();
         if (group.isEmpty()) {

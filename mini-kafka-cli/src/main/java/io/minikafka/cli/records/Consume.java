@@ -333,9 +333,7 @@ public final class Consume extends ClientCommand {
     private List<TopicPartition> choosePartitions(Session session) {
         List<TopicPartition> all = new ArrayList<>();
         for (String topic : topics) {
-            List<TopicPartitionInfo> known = session.getOfTopic(
-                            topic, session.admin().describeTopic(topic))
-                    .partitions();
+            List<TopicPartitionInfo> known = session.topic(topic).partitions();
             partitions.forEach(partition -> PartitionNumber.check(topic, partition, known.size()));
             List<TopicPartitionInfo> chosen = known.stream()
                     .filter(partition -> partitions.isEmpty() || partitions.contains(partition.partition()))

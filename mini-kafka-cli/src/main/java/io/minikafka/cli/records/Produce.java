@@ -207,9 +207,7 @@ public final class Produce implements Callable<Integer> {
      */
     private int checkTopic(Consumer<Session> then) {
         try (Session session = new Session(common, AclOperation.WRITE)) {
-            List<TopicPartitionInfo> partitions = session.getOfTopic(
-                            topic, session.admin().describeTopic(topic))
-                    .partitions();
+            List<TopicPartitionInfo> partitions = session.topic(topic).partitions();
             if (partition != null) {
                 PartitionNumber.check(topic, partition, partitions.size());
             }

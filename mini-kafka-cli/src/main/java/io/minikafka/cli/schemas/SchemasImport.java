@@ -92,9 +92,7 @@ public final class SchemasImport extends ClientCommand {
 
     private List<String> topics() {
         try (Session session = new Session(common)) {
-            return session.get(session.admin().listTopics()).stream()
-                    .map(topic -> topic.name())
-                    .toList();
+            return session.topics().stream().map(topic -> topic.name()).toList();
         }
     }
 

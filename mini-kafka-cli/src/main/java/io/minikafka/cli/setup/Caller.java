@@ -20,8 +20,8 @@ record Caller(String principal, List<String> groups, String host) {
         settings.put("client.id", id);
         DescribeBroker.Request request = new DescribeBroker.Request();
         try (Admin client = new MiniKafkaAdmin(settings)) {
-            String answer = session.retrying(() -> session.get(client.rpc(request.methodName(), "{}")));
-            return request.readResult(Session.object(answer)).connections.stream()
+            DescribeBroker.Result broker = session.retrying(() -> session.get(Session.askDirectly(client, request)));
+            return broker.connections.stream()
                     .filter(connection -> connection.clientName.orElse("").contains(id))
                     .map(own -> new Caller(own.principal, own.groups, host(own.remote)))
                     .findFirst()

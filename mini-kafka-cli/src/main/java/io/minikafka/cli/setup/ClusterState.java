@@ -68,7 +68,7 @@ final class ClusterState {
 
     /** Without topics. */
     Metadata.Result metadata() {
-        return session.call(new Metadata.Request(Optional.of(List.of()), false));
+        return session.metadata();
     }
 
     /** Without the internal ones. */
@@ -78,9 +78,7 @@ final class ClusterState {
 
     private Map<String, TopicListing> findTopics() {
         Map<String, TopicListing> found = new TreeMap<>();
-        session.get(session.admin().listTopics()).stream()
-                .filter(topic -> !topic.isInternal())
-                .forEach(topic -> found.put(topic.name(), topic));
+        session.topics().stream().filter(topic -> !topic.isInternal()).forEach(topic -> found.put(topic.name(), topic));
         return found;
     }
 
@@ -90,8 +88,7 @@ final class ClusterState {
                 .filter(name -> topics().containsKey(name) && !topicConfigs.containsKey(name))
                 .toList();
         int namesPerRequest = 100; // an answer has the documentation of each config
-        for (int from = 0; from < missing.size(); from += namesPerRequest) {
-            List<String> some = missing.subList(from, Math.min(missing.size(), from + namesPerRequest));
+        for (List<String> some : Session.inParts(missing, namesPerRequest)) {
             topicConfigs.putAll(
                     session.get(session.admin().describeConfigs(some).all()));
         }

@@ -147,8 +147,7 @@ final class Plan {
     /** By the name of the topic. */
     Map<String, CheckLoss.Loss> lossByDeletion(List<String> topics) {
         Map<String, CheckLoss.Loss> found = new TreeMap<>();
-        for (int from = 0; from < topics.size(); from += ApiRequest.MAX_NAMES) {
-            List<String> some = topics.subList(from, Math.min(topics.size(), from + ApiRequest.MAX_NAMES));
+        for (List<String> some : Session.inParts(topics, ApiRequest.MAX_NAMES)) {
             losses(new CheckLoss.Request(List.of(), List.of(), List.of(), some, List.of(), List.of()))
                     .forEach(loss -> found.put(loss.name, loss));
         }

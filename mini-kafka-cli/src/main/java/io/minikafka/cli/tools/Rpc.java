@@ -6,7 +6,6 @@ import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.failure.Failures;
 import io.minikafka.cli.terminal.SafeText;
-import io.minikafka.common.api.ApiVersions;
 import io.minikafka.common.config.Nearest;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -15,7 +14,6 @@ import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.text.UserText;
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IModelTransformer;
@@ -70,7 +68,7 @@ public final class Rpc extends ClientCommand {
         String text = params.equals("-") ? UserText.read("standard input", streams.in()) : params;
         try (Session session = new Session(common)) {
             if (method == null) {
-                methods(session).methods.forEach(streams::say);
+                session.versions().methods.forEach(streams::say);
                 return ExitCode.OK;
             }
             String result = call(session, text);
@@ -98,7 +96,7 @@ public final class Rpc extends ClientCommand {
                 throw new CliException(
                         ExitCode.NOT_FOUND,
                         "the broker has no method " + method,
-                        Nearest.hint(method, methods(session).methods, "mini-kafka rpc lists all methods"),
+                        Nearest.hint(method, session.versions().methods, "mini-kafka rpc lists all methods"),
                         e);
             }
             throw Failures.of(e);
@@ -109,9 +107,5 @@ public final class Rpc extends ClientCommand {
                     "quote it in the shell, for example mini-kafka rpc metadata '{\"topics\":null}'",
                     e);
         }
-    }
-
-    private static ApiVersions.Result methods(Session session) {
-        return session.call(new ApiVersions.Request(Optional.empty(), Optional.empty()));
     }
 }

@@ -28,8 +28,8 @@ public record RestoreHint(Set<String> topics, long savedUpToMs, boolean isCurren
     public static RestoreHint beforeDeletion(Session session, Set<String> names) {
         DescribeBucket.Request request = new DescribeBucket.Request();
         // This request is not forwarded, so a cluster without a bucket does not wait for a broker that has failed.
-        if (ifAnswered(session.admin().rpc(request.methodName(), "{}"))
-                .filter(json -> !request.readResult(Session.object(json)).url.isEmpty())
+        if (ifAnswered(Session.askDirectly(session.admin(), request))
+                .filter(bucket -> !bucket.url.isEmpty())
                 .isEmpty()) {
             return NONE;
         }

@@ -20,10 +20,9 @@ record TieredSizes(Set<String> topics, Map<String, Long> bytesByTopic) {
 
     /** A request that fails leaves its part unknown, because the command can work without it. */
     static TieredSizes of(Session session, Set<String> names) {
-        List<String> all = List.copyOf(names);
         Set<String> tiered = new HashSet<>();
-        for (int from = 0; from < all.size(); from += TOPICS_PER_REQUEST) {
-            tiered.addAll(tieredAmong(session, all.subList(from, Math.min(all.size(), from + TOPICS_PER_REQUEST))));
+        for (List<String> some : Session.inParts(names, TOPICS_PER_REQUEST)) {
+            tiered.addAll(tieredAmong(session, some));
         }
         Optional<BucketDescription> bucket = tiered.isEmpty()
                 ? Optional.empty()

@@ -15,7 +15,7 @@ public final class TopicSelection {
         return NameSelection.names(
                 words,
                 "topic",
-                () -> session.get(session.admin().listTopics()).stream()
+                () -> session.topics().stream()
                         .filter(topic -> !topic.isInternal())
                         .map(TopicListing::name)
                         .toList());

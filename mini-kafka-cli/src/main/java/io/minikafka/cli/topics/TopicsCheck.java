@@ -9,7 +9,6 @@ import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Interrupts;
 import io.minikafka.cli.terminal.Progress;
 import io.minikafka.cli.terminal.SafeText;
-import io.minikafka.common.api.ApiVersions;
 import io.minikafka.common.api.CheckLog;
 import io.minikafka.common.api.DamagedOffsets;
 import io.minikafka.common.api.DescribeCluster;
@@ -56,8 +55,7 @@ public final class TopicsCheck extends ClientCommand {
         progress = new Progress(streams);
         Map<Integer, List<DescribeLogDirs.Partition>> replicas;
         try (Session session = new Session(common)) {
-            topics.forEach(topic -> session.getOfTopic(
-                    topic, session.admin().describeTopics(List.of(topic)).all()));
+            topics.forEach(session::topic);
             replicas = replicas(session);
             allReplicas = replicas.values().stream().mapToInt(List::size).sum();
             allBytes = replicas.values().stream()
@@ -82,8 +80,7 @@ public final class TopicsCheck extends ClientCommand {
                 new DescribeLogDirs.Request(topics.isEmpty() ? Optional.empty() : Optional.of(topics));
         Optional<DescribeCluster.Result> cluster = ClusterView.find(session);
         if (cluster.isEmpty()) {
-            ApiVersions.Result asked = session.call(new ApiVersions.Request(Optional.empty(), Optional.empty()));
-            return Map.of(asked.brokerId, session.call(request).partitions);
+            return Map.of(session.versions().brokerId, session.call(request).partitions);
         }
         Map<Integer, List<DescribeLogDirs.Partition>> replicas = new TreeMap<>();
         for (DescribeCluster.Broker broker : cluster.get().brokers) {

@@ -91,7 +91,7 @@ public final class TopicsDelete extends ClientCommand {
     public static void validate(Session session, List<String> names) {
         DeleteTopics.Request request = new DeleteTopics.Request(List.of(), names);
         requireAllowed(session, session.call(request));
-        Metadata.Result cluster = session.call(new Metadata.Request(Optional.of(List.of()), false));
+        Metadata.Result cluster = session.metadata();
         if (cluster.brokers.size() > 1 && cluster.controllerId >= 0) {
             requireAllowed(session, session.callBroker(cluster.controllerId, request));
         }

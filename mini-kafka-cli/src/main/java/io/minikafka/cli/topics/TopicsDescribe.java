@@ -36,7 +36,7 @@ public final class TopicsDescribe extends SessionCommand {
     @Override
     protected void run(Session session) {
         for (String name : TopicSelection.names(session, words)) {
-            TopicDescription topic = session.getOfTopic(name, session.admin().describeTopic(name));
+            TopicDescription topic = session.topic(name);
             Map<TopicPartition, LogDescription> logs = session.getIfAllowed(
                             session.admin().describeLogDirs(List.of(name)))
                     .map(LogDirDescription::logs)

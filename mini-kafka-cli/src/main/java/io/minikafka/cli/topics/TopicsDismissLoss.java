@@ -27,8 +27,7 @@ public final class TopicsDismissLoss extends ClientCommand {
     public Integer call() {
         List<DismissLosses.Replica> replicas;
         try (Session session = new Session(common)) {
-            topics.forEach(topic -> session.getOfTopic(
-                    topic, session.admin().describeTopics(List.of(topic)).all()));
+            topics.forEach(session::topic);
             replicas = session.call(
                             new DismissLosses.Request(topics.isEmpty() ? Optional.empty() : Optional.of(topics)))
                     .replicas;

@@ -9,7 +9,6 @@ import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.CheckLoss;
-import io.minikafka.common.api.Metadata;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.JsonObject;
 import java.util.ArrayList;
@@ -57,9 +56,7 @@ public final class TopicsGrow extends ClientCommand {
     @Override
     public Integer call() {
         try (Session session = new Session(common, AclOperation.ALTER)) {
-            int before = session.getOfTopic(topic, session.admin().describeTopic(topic))
-                    .partitions()
-                    .size();
+            int before = session.topic(topic).partitions().size();
             List<String> risks = partitions > before ? risks(session) : List.of();
             risks.forEach(streams::warn);
             if (!risks.isEmpty() && !consent.isDryRun()) {
@@ -89,7 +86,7 @@ public final class TopicsGrow extends ClientCommand {
 
     /** Fails if a visible streams group depends on the topic. Returns a warning if other groups are hidden. */
     public static Optional<String> checkStreams(Session session, String topic) {
-        if (!session.call(new Metadata.Request(Optional.of(List.of()), false)).mayHaveStreamsGroups) {
+        if (!session.metadata().mayHaveStreamsGroups) {
             return Optional.empty();
         }
         CheckLoss.Request change = new CheckLoss.Request(

@@ -30,7 +30,7 @@ public final class TopicsList extends SessionCommand {
     @Override
     protected void run(Session session) {
         CompletableFuture<LogDirDescription> asked = session.admin().describeLogDirs();
-        List<TopicListing> all = session.get(session.admin().listTopics());
+        List<TopicListing> all = session.topics();
         checkNamesExist(session, all);
         List<TopicListing> topics = all.stream()
                 .filter(topic -> internal || !topic.isInternal() || words.contains(topic.name()))

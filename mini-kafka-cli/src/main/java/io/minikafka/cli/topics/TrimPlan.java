@@ -34,7 +34,7 @@ record TrimPlan(Session session, StartPlace before) {
      * @param chosen the partitions to trim; empty for all
      */
     List<Cut> of(String topic, List<Integer> chosen) {
-        TopicDescription described = session.getOfTopic(topic, session.admin().describeTopic(topic));
+        TopicDescription described = session.topic(topic);
         int count = described.partitions().size();
         chosen.forEach(partition -> PartitionNumber.check(topic, partition, count));
         List<TopicPartition> partitions = IntStream.range(0, count)
