@@ -278,7 +278,7 @@ record Commands(Streams streams, JavaProgram self) {
             case "flow" -> new CommandLine(new FlowCommand());
             case "export" -> new CommandLine(new ExportCommand());
             case "apply" -> new CommandLine(new ApplyCommand());
-            case "produce" -> new CommandLine(new Produce(streams));
+            case "produce" -> new CommandLine(new Produce());
             case "consume" -> new CommandLine(new Consume());
             case "clients" -> new CommandLine(new Clients());
             case "rpc" -> new CommandLine(new Rpc());

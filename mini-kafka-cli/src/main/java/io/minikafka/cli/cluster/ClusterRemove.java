@@ -90,11 +90,7 @@ public final class ClusterRemove extends ClientCommand {
     }
 
     private static String names(List<Replicated> partitions) {
-        return partitions.stream()
-                        .limit(MOST_NAMES)
-                        .map(partition -> partition.id().toString())
-                        .collect(Collectors.joining(", "))
-                + (partitions.size() > MOST_NAMES ? " and " + (partitions.size() - MOST_NAMES) + " more" : "");
+        return Amount.firstOf(partitions.stream().map(Replicated::id).toList(), MOST_NAMES);
     }
 
     /** @param lost partitions that begin empty on other brokers */

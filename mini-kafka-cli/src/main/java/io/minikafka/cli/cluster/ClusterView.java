@@ -1,5 +1,6 @@
 package io.minikafka.cli.cluster;
 
+import io.minikafka.cli.connection.Reach;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.Failures;
@@ -99,7 +100,7 @@ public record ClusterView(DescribeCluster.Result cluster, List<Replicated> parti
 
     /** As {@code --bootstrap-server} takes it. */
     public static String address(DescribeCluster.Broker broker) {
-        return (broker.host.contains(":") ? "[" + broker.host + "]" : broker.host) + ":" + broker.port;
+        return Reach.hostAndPort(broker.host, broker.port);
     }
 
     long leaders(int broker) {

@@ -150,7 +150,7 @@ final class ConfigTarget {
         if (!names.contains(name)) {
             String options = brokers.loggers ? "--loggers" : isBroker() ? "--broker" : "--group GROUP";
             throw CliException.notFound(
-                    (isBroker() ? "the broker" : isTopic() ? "topic " + topic : "group " + brokers.group)
+                    (isBroker() ? "the broker" : described())
                             + (brokers.loggers ? " has no logger " : " has no config ")
                             + name,
                     Nearest.settingHint(

@@ -74,6 +74,11 @@ public final class Reach {
         return address(addresses(options.bootstrap()).get(0));
     }
 
+    /** As {@code --bootstrap-server} and URLs take it. */
+    public static String hostAndPort(String host, int port) {
+        return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+    }
+
     static List<String> addresses(String bootstrap) {
         return COMMA.splitAsStream(bootstrap).map(String::strip).toList();
     }

@@ -55,9 +55,8 @@ public record ReadinessPage(CommonOptions common) {
         Settings settings = common.tlsSettings();
         Optional<SSLContext> tls = ClientTls.javaContext(settings);
         InetSocketAddress address = Reach.require(common);
-        String host = address.getHostString();
-        URI uri = URI.create((tls.isPresent() ? "https://" : "http://") + (host.contains(":") ? "[" + host + "]" : host)
-                + ":" + address.getPort() + "/health/ready");
+        URI uri = URI.create((tls.isPresent() ? "https://" : "http://")
+                + Reach.hostAndPort(address.getHostString(), address.getPort()) + "/health/ready");
         HttpURLConnection http = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
         if (http instanceof HttpsURLConnection https
                 && settings.get(ClientTls.IDENTIFICATION).isEmpty()) {

@@ -20,7 +20,7 @@ record AddressCheck(Session session, CommonOptions common) {
     List<Finding> findings(String clusterId) {
         List<Metadata.Broker> brokers = session.metadata().brokers;
         return brokers.stream()
-                .map(broker -> finding(address(broker), clusterId, brokers.size() > 1))
+                .map(broker -> finding(Reach.hostAndPort(broker.host, broker.port), clusterId, brokers.size() > 1))
                 .toList();
     }
 
@@ -43,10 +43,5 @@ record AddressCheck(Session session, CommonOptions common) {
             Reach.requireAnswer(broker);
         }
         return new Session(broker);
-    }
-
-    private static String address(Metadata.Broker broker) {
-        String host = broker.host.contains(":") ? "[" + broker.host + "]" : broker.host;
-        return host + ":" + broker.port;
     }
 }

@@ -6,21 +6,20 @@ import io.minikafka.admin.TopicDescription;
 import io.minikafka.admin.TopicListing;
 import io.minikafka.cli.cluster.ClusterView;
 import io.minikafka.cli.connection.CommonOptions;
-import io.minikafka.cli.connection.OwnVersion;
 import io.minikafka.cli.connection.ReadinessPage;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.Failures;
+import io.minikafka.cli.queues.QueueQuery;
 import io.minikafka.cli.schemas.ParsedSchemas;
 import io.minikafka.cli.terminal.Amount;
+import io.minikafka.cli.topics.TopicsDescribe;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.ApiVersions;
 import io.minikafka.common.api.DescribeBroker;
 import io.minikafka.common.api.DescribeQueues;
 import io.minikafka.common.error.ErrorDetail;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -89,7 +88,8 @@ final class BrokerChecks {
         BatchingCheck.of(state.batchingPauses).ifPresent(findings::add);
         findings.addAll(SecurityChecks.findings(session, state));
         findings.add(exposure(
-                value(configs, "host"), value(configs, "authentication").equals("required")));
+                QueueQuery.value(configs, "host"),
+                QueueQuery.value(configs, "authentication").equals("required")));
     }
 
     /** Whether the broker is out of its cluster, so that it cannot compare itself with the others. Valid after {@link #addTo}. */
@@ -104,7 +104,7 @@ final class BrokerChecks {
 
     private ApiVersions.Result versions() {
         try {
-            return session.call(new ApiVersions.Request(Optional.of("mini-kafka doctor"), OwnVersion.current()));
+            return session.call(new ApiVersions.Request(Optional.of("mini-kafka doctor"), ownVersion()));
         } catch (CliException e) {
             if (Failures.isAboutLogin(e)
                     || Failures.isAboutTls(e)
@@ -140,7 +140,7 @@ final class BrokerChecks {
     }
 
     private static Finding version(ApiVersions.Result broker) {
-        String own = OwnVersion.current().orElse("");
+        String own = ownVersion().orElse("");
         String found = broker.softwareName + " " + broker.softwareVersion + ", protocol " + broker.protocol;
         if (broker.protocol != PROTOCOL) {
             return Finding.fail(
@@ -154,6 +154,11 @@ final class BrokerChecks {
                         "version",
                         found + ", but this command has version " + own,
                         "newer features may not work: use the same version");
+    }
+
+    /** From the manifest of the runnable jar; empty without it. */
+    private static Optional<String> ownVersion() {
+        return Optional.ofNullable(BrokerChecks.class.getPackage().getImplementationVersion());
     }
 
     /** Only a warning: applications that are made for clusters ask for several replicas. */
@@ -181,15 +186,8 @@ final class BrokerChecks {
     }
 
     private static Finding partitions(Collection<TopicDescription> topics, LogDirDescription logs) {
-        List<String> out = new ArrayList<>();
-        topics.stream()
-                .sorted(Comparator.comparing(TopicDescription::isInternal))
-                .forEach(topic -> topic.partitions().stream()
-                        .filter(partition -> partition.leader().isEmpty()
-                                || partition
-                                        .offlineReplicas()
-                                        .contains(partition.leader().getAsInt()))
-                        .forEach(partition -> out.add(topic.name() + "-" + partition.partition())));
+        String out = ClusterChecks.names(
+                topics, partition -> partition.leader().isEmpty() || TopicsDescribe.lacksLeader(partition));
         if (out.isEmpty()) {
             return Finding.ok(
                     "partitions",
@@ -198,13 +196,13 @@ final class BrokerChecks {
         }
         return Finding.fail(
                 "partitions",
-                "not available: " + String.join(", ", out),
+                "not available: " + out,
                 "the broker's log says why. Repair that and restart the broker;"
                         + " mini-kafka dump-log --check DIR finds damaged files");
     }
 
     private static List<Finding> pausedDeletion(List<ConfigEntry> configs) {
-        return Boolean.parseBoolean(value(configs, "deletion.paused").strip())
+        return Boolean.parseBoolean(QueueQuery.value(configs, "deletion.paused").strip())
                 ? List.of(
                         Finding.warn(
                                 "deletion",
@@ -220,15 +218,6 @@ final class BrokerChecks {
                         .filter(broker -> broker.role.hasPartitions() && broker.state.equals("active"))
                         .map(broker -> broker.id)
                         .toList());
-    }
-
-    /** Empty if there is no such config. */
-    static String value(List<ConfigEntry> configs, String name) {
-        return configs.stream()
-                .filter(config -> config.name().equals(name))
-                .map(ConfigEntry::value)
-                .findFirst()
-                .orElse("");
     }
 
     static Finding exposure(String host, boolean hasLogins) {

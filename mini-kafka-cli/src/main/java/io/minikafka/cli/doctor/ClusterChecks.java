@@ -139,7 +139,7 @@ record ClusterChecks(Session session) {
                         "the loss of that rack may stop their writes; mini-kafka cluster balance spreads them"));
     }
 
-    private static String names(Collection<TopicDescription> topics, Predicate<TopicPartitionInfo> concerned) {
+    static String names(Collection<TopicDescription> topics, Predicate<TopicPartitionInfo> concerned) {
         return topics.stream()
                 .sorted(Comparator.comparing(TopicDescription::isInternal))
                 .flatMap(topic -> topic.partitions().stream()

@@ -1,9 +1,9 @@
 package io.minikafka.cli.doctor;
 
-import io.minikafka.admin.ConfigEntry;
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Reach;
 import io.minikafka.cli.connection.Session;
+import io.minikafka.cli.queues.QueueQuery;
 import io.minikafka.common.api.DescribeLogDirs;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -46,11 +46,7 @@ record LocalChecks(Session session, CommonOptions common, Path given, int broker
     }
 
     private long maxConnections() {
-        return session.get(session.admin().describeBrokerConfigs()).stream()
-                .filter(config -> config.name().equals("max.connections"))
-                .map(ConfigEntry::value)
-                .mapToLong(Long::parseLong)
-                .findFirst()
-                .orElse(0);
+        String value = QueueQuery.value(session.get(session.admin().describeBrokerConfigs()), "max.connections");
+        return value.isEmpty() ? 0 : Long.parseLong(value);
     }
 }

@@ -142,14 +142,12 @@ record QueueChecks(
                 .filter(partition -> partition.limits.stream().anyMatch(QueueQuery::isRefusedLoad))
                 .map(partition -> partition.partition.toString())
                 .toList();
-        int more = refused.size() - MOST_PARTITIONS;
         return refused.isEmpty()
                 ? List.of()
                 : List.of(Finding.fail(
                         CHECK,
-                        queue.groupId + " gets no records of "
-                                + String.join(", ", refused.subList(0, Math.min(refused.size(), MOST_PARTITIONS)))
-                                + (more > 0 ? " and " + more + " more" : "") + ": " + QueueQuery.NO_MEMORY,
+                        queue.groupId + " gets no records of " + Amount.firstOf(refused, MOST_PARTITIONS) + ": "
+                                + QueueQuery.NO_MEMORY,
                         "let the workers finish the records that wait in other partitions, move long delays to another"
                                 + " queue, or raise queue.memory.max.bytes or the heap of the broker"));
     }

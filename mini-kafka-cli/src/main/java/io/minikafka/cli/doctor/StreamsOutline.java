@@ -26,19 +26,14 @@ final class StreamsOutline {
                 .toList();
         List<String> parts =
                 streams.subtopologies.stream().map(StreamsOutline::subtopology).toList();
-        return firstOf(parts) + (behind.isEmpty() ? "; no lag" : "; tasks with lag: " + firstOf(behind));
+        return Amount.firstOf(parts, MOST_NAMED)
+                + (behind.isEmpty() ? "; no lag" : "; tasks with lag: " + Amount.firstOf(behind, MOST_NAMED));
     }
 
     private static String subtopology(DescribeGroups.Subtopology part) {
         List<String> inputs = Stream.concat(part.sourceTopics.stream(), part.repartitionSourceTopics.stream())
                 .toList();
-        return "subtopology " + part.subtopologyId + " reads " + firstOf(inputs) + " ("
+        return "subtopology " + part.subtopologyId + " reads " + Amount.firstOf(inputs, MOST_NAMED) + " ("
                 + Amount.count(part.tasks.size(), part.changelogTopics.isEmpty() ? "task" : "stateful task") + ")";
-    }
-
-    private static String firstOf(List<String> items) {
-        return items.size() <= MOST_NAMED
-                ? String.join(", ", items)
-                : String.join(", ", items.subList(0, MOST_NAMED)) + " and " + (items.size() - MOST_NAMED) + " more";
     }
 }

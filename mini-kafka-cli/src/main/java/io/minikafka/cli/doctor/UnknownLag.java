@@ -1,5 +1,6 @@
 package io.minikafka.cli.doctor;
 
+import io.minikafka.cli.terminal.Amount;
 import io.minikafka.common.TopicPartition;
 import java.util.List;
 import java.util.Optional;
@@ -12,11 +13,10 @@ final class UnknownLag {
         if (unknown.isEmpty()) {
             return Optional.empty();
         }
-        String others = unknown.size() == 1 ? "" : " and " + (unknown.size() - 1) + " more";
         return Optional.of(Finding.warn(
                 check,
-                "the lag of " + groupId + " is unknown, because no leader reports the end of " + unknown.get(0)
-                        + others,
+                "the lag of " + groupId + " is unknown, because no leader reports the end of "
+                        + Amount.firstOf(unknown, 1),
                 "run doctor again; if this remains, mini-kafka topics describe "
                         + unknown.get(0).topic() + " shows which brokers have the replicas"));
     }

@@ -22,8 +22,6 @@ import io.minikafka.common.api.AlterOffsets;
 import io.minikafka.common.api.DescribeQueues;
 import io.minikafka.common.api.OffsetTarget;
 import io.minikafka.common.rpc.Json;
-import java.time.InstantSource;
-import java.time.ZoneId;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -145,7 +143,7 @@ final class ResetOffsets {
         if (target.place == null) {
             return OffsetSpec.shiftBy(target.shift);
         }
-        StartPlace place = StartPlace.parse("--to", target.place, InstantSource.system(), ZoneId.systemDefault());
+        StartPlace place = StartPlace.parse("--to", target.place);
         return switch (place.kind()) {
             case EARLIEST -> OffsetSpec.earliest();
             case LATEST -> OffsetSpec.latest();

@@ -11,8 +11,6 @@ import io.minikafka.common.mirror.CreatedMirror;
 import io.minikafka.common.mirror.MirrorDescription;
 import io.minikafka.common.mirror.MirrorState;
 import io.minikafka.common.mirror.NewMirror;
-import java.time.InstantSource;
-import java.time.ZoneId;
 import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -126,7 +124,7 @@ public final class MirrorCreate extends ClientCommand {
         CliException wrong = CliException.usage("--since is '" + since + "'", "allowed: " + TIMES);
         StartPlace place;
         try {
-            place = StartPlace.parse("--since", since, InstantSource.system(), ZoneId.systemDefault());
+            place = StartPlace.parse("--since", since);
         } catch (CliException e) { // its message allows offsets, too
             throw wrong;
         }

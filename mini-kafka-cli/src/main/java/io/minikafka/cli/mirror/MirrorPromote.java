@@ -48,11 +48,7 @@ public final class MirrorPromote extends ClientCommand {
                 MirrorText.printWithoutObstacles(before, streams.out());
                 streams.out().flush();
             } else {
-                note(
-                        mirrors,
-                        before.warnings.stream()
-                                .filter(one -> !before.obstacles.contains(one))
-                                .toList());
+                note(mirrors, MirrorText.warningsWithoutObstacles(before));
             }
             if (consent.isDryRun()) {
                 preview(mirrors, before);

@@ -34,12 +34,13 @@ public final class MirrorText {
 
     /** For a mirror that is about to end: the advice of its obstacles would then only destroy records. */
     static void printWithoutObstacles(MirrorDescription mirror, Output out) {
-        print(
-                mirror,
-                mirror.warnings.stream()
-                        .filter(one -> !mirror.obstacles.contains(one))
-                        .toList(),
-                out);
+        print(mirror, warningsWithoutObstacles(mirror), out);
+    }
+
+    static List<String> warningsWithoutObstacles(MirrorDescription mirror) {
+        return mirror.warnings.stream()
+                .filter(one -> !mirror.obstacles.contains(one))
+                .toList();
     }
 
     private static void print(MirrorDescription mirror, List<String> warnings, Output out) {

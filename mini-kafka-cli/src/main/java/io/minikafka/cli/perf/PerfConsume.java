@@ -6,6 +6,7 @@ import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.records.OpenTransactions;
 import io.minikafka.cli.terminal.Amount;
+import io.minikafka.cli.terminal.OptionValue;
 import io.minikafka.cli.terminal.Progress;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.acl.AclOperation;
@@ -42,7 +43,7 @@ public final class PerfConsume extends ClientCommand {
     @Override
     public Integer call() {
         long limit = records == null ? Long.MAX_VALUE : records;
-        PerfNumbers.check("--records", limit, 1);
+        OptionValue.requireAtLeast("--records", limit, 1);
         Map<String, String> consumerSettings = settings.over(
                 common, Map.of("enable.auto.commit", "false", "auto.offset.reset", "earliest"), ConsumerConfig.KEYS);
         List<TopicPartition> partitions = IntStream.range(0, topic.require(common, AclOperation.READ))

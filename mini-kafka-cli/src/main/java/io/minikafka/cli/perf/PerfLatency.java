@@ -4,6 +4,7 @@ import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.failure.Failures;
+import io.minikafka.cli.terminal.OptionValue;
 import io.minikafka.cli.terminal.Progress;
 import io.minikafka.cli.terminal.Size;
 import io.minikafka.cli.terminal.TextTable;
@@ -18,7 +19,6 @@ import io.minikafka.producer.ProducerRecord;
 import io.minikafka.producer.RecordMetadata;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -60,13 +60,12 @@ public final class PerfLatency extends ClientCommand {
 
     @Override
     public Integer call() {
-        PerfNumbers.check("--records", records, 1);
-        PerfNumbers.check("--size", size, 0);
+        OptionValue.requireAtLeast("--records", records, 1);
+        OptionValue.requireAtLeast("--size", size, 0);
         topic.require(common, AclOperation.WRITE);
         streams.interrupts().explain(topic::interruptedWriting);
         TopicPartition partition = new TopicPartition(topic.name(), 0);
-        Map<String, String> own = new HashMap<>(common.producerTimeouts());
-        Map<String, String> producing = common.clientSettings(own);
+        Map<String, String> producing = common.clientSettings(common.producerTimeouts());
         Map<String, String> consuming =
                 common.clientSettings(Map.of("enable.auto.commit", "false", "auto.offset.reset", "latest"));
         ByteArraySerializer toBytes = new ByteArraySerializer();

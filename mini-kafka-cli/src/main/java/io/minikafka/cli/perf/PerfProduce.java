@@ -6,6 +6,7 @@ import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.failure.Failures;
 import io.minikafka.cli.terminal.Amount;
+import io.minikafka.cli.terminal.OptionValue;
 import io.minikafka.cli.terminal.Progress;
 import io.minikafka.cli.terminal.Size;
 import io.minikafka.common.acl.AclOperation;
@@ -64,9 +65,9 @@ public final class PerfProduce extends ClientCommand {
 
     @Override
     public Integer call() {
-        PerfNumbers.check("--records", records, 1);
-        PerfNumbers.check("--size", size, 0);
-        PerfNumbers.check("--rate", rate, 0);
+        OptionValue.requireAtLeast("--records", records, 1);
+        OptionValue.requireAtLeast("--size", size, 0);
+        OptionValue.requireAtLeast("--rate", rate, 0);
         Map<String, String> producerSettings = settings.over(common, common.producerTimeouts(), ProducerConfig.KEYS);
         topic.require(common, AclOperation.WRITE);
         streams.interrupts().explain(topic::interruptedWriting);

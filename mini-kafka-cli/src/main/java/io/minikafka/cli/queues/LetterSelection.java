@@ -2,6 +2,7 @@ package io.minikafka.cli.queues;
 
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.records.FilterOptions;
+import io.minikafka.cli.terminal.OptionValue;
 import io.minikafka.common.api.LetterPlace;
 import io.minikafka.common.api.SettleDeadLetters;
 import java.util.Arrays;
@@ -42,9 +43,7 @@ final class LetterSelection {
     /** An empty filter, as from a variable that is not set, would select all dead letters. */
     void check() {
         filter.requireExact();
-        if (max != null && max < 1) {
-            throw CliException.usage("--max is " + max, "allowed: 1 and above");
-        }
+        OptionValue.requireAtLeast("--max", max, 1);
     }
 
     boolean hasPlaces() {

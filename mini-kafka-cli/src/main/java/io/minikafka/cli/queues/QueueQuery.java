@@ -119,7 +119,7 @@ public final class QueueQuery {
     }
 
     /** Empty text if there is no such config. */
-    static String value(List<ConfigEntry> configs, String name) {
+    public static String value(List<ConfigEntry> configs, String name) {
         return configs.stream()
                 .filter(config -> config.name().equals(name))
                 .map(ConfigEntry::value)

@@ -8,8 +8,8 @@ import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.records.Decoder;
 import io.minikafka.cli.terminal.BrokenPipe;
 import io.minikafka.cli.terminal.Confirmation;
+import io.minikafka.cli.terminal.OptionValue;
 import io.minikafka.common.acl.AclOperation;
-import io.minikafka.common.config.DurationText;
 import io.minikafka.common.config.Key;
 import io.minikafka.common.serialization.ByteArrayDeserializer;
 import io.minikafka.consumer.AcknowledgeType;
@@ -141,7 +141,8 @@ public final class QueuesWork extends ClientCommand {
         if (max < 1) {
             throw CliException.usage("--max is " + max, "allowed: 1 or more");
         }
-        Optional<Duration> limit = timeLimit();
+        Optional<Duration> limit =
+                Optional.ofNullable(timeLimit).map(text -> OptionValue.positiveTime("--time-limit", text));
         JobProcess.requireProgram(command.get(0));
         Map<String, String> all = settings.over(common, ownSettings(), ShareConsumerConfig.KEYS);
         all.keySet().retainAll(ShareConsumerConfig.KEYS.stream().map(Key::name).toList());
@@ -226,14 +227,6 @@ public final class QueuesWork extends ClientCommand {
                 "max.poll.records", "1",
                 "max.poll.interval.ms", Integer.toString(Integer.MAX_VALUE),
                 "allow.auto.create.topics", "false");
-    }
-
-    private Optional<Duration> timeLimit() {
-        return Optional.ofNullable(timeLimit)
-                .map(text -> DurationText.parse(text)
-                        .filter(limit -> !limit.isZero())
-                        .orElseThrow(() -> CliException.usage(
-                                "--time-limit is '" + text + "'", "allowed: times such as " + DurationText.EXAMPLES)));
     }
 
     private static ConsumerRecords<byte[], byte[]> poll(ShareConsumer<byte[], byte[]> worker, JobReport report) {

@@ -12,6 +12,7 @@ import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.failure.Failures;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Interrupts;
+import io.minikafka.cli.terminal.OptionValue;
 import io.minikafka.cli.terminal.Progress;
 import io.minikafka.cli.topics.TopicSelection;
 import io.minikafka.common.TopicPartition;
@@ -288,12 +289,8 @@ public final class Consume extends ClientCommand {
             throw CliException.usage(
                     "--follow can wait only for an offset, but --until is " + until, "use only one of the two");
         }
-        if (max != null && max < 1) {
-            throw CliException.usage("--max is " + max, "allowed: 1 and above");
-        }
-        if (last != null && last < 1) {
-            throw CliException.usage("--last is " + last, "allowed: 1 and above");
-        }
+        OptionValue.requireAtLeast("--max", max, 1);
+        OptionValue.requireAtLeast("--last", last, 1);
         if (last != null && (from != null || group != null)) {
             throw CliException.usage(
                     "--last already says where to start", "use it without " + (from != null ? "--from" : "--group"));

@@ -366,11 +366,7 @@ final class JsonFields {
                 if (mayBeWrapper && depth == 1 && !token.isStructEnd()) {
                     mayBeWrapper = markWrapper(token, marks);
                 }
-                if (token.isNumeric()) {
-                    out.writeNumber(parser.getText());
-                } else {
-                    out.copyCurrentEvent(parser);
-                }
+                PlainJson.copyToken(parser, out);
                 depth += token.isStructStart() ? 1 : token.isStructEnd() ? -1 : 0;
             } while (depth > 0);
         }

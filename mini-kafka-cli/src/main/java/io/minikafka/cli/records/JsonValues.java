@@ -198,11 +198,7 @@ final class JsonValues implements RecordSource {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (JsonGenerator out = FACTORY.createGenerator(bytes)) {
             do {
-                if (from.currentToken().isNumeric()) {
-                    out.writeNumber(from.getText());
-                } else {
-                    out.copyCurrentEvent(from);
-                }
+                PlainJson.copyToken(from, out);
                 if (bytes.size() > MAX_BYTES) {
                     throw CliException.usage(place + " is longer than " + MAX_BYTES + " bytes", "");
                 }

@@ -53,11 +53,8 @@ final class PlainJson {
         try (JsonParser in = FACTORY.createParser(new String(bytes, StandardCharsets.UTF_8));
                 JsonGenerator out = FACTORY.createGenerator(text)) {
             do {
-                if (in.nextToken().isNumeric()) {
-                    out.writeNumber(in.getText());
-                } else {
-                    out.copyCurrentEvent(in);
-                }
+                in.nextToken();
+                copyToken(in, out);
             } while (!in.getParsingContext().inRoot());
             out.flush();
             return in.nextToken() == null
@@ -65,6 +62,15 @@ final class PlainJson {
                     : Optional.empty();
         } catch (IOException e) {
             return Optional.empty();
+        }
+    }
+
+    /** Copies the current token. A number stays as it is written. */
+    static void copyToken(JsonParser from, JsonGenerator to) throws IOException {
+        if (from.currentToken().isNumeric()) {
+            to.writeNumber(from.getText());
+        } else {
+            to.copyCurrentEvent(from);
         }
     }
 

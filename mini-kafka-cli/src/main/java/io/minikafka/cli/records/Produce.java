@@ -3,15 +3,15 @@ package io.minikafka.cli.records;
 import io.minikafka.admin.ConfigChanges;
 import io.minikafka.admin.NewTopic;
 import io.minikafka.admin.TopicPartitionInfo;
+import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.ClientSettings;
-import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.PartitionNumber;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Confirmation;
+import io.minikafka.cli.terminal.OptionValue;
 import io.minikafka.cli.terminal.Progress;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -27,7 +27,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
@@ -44,11 +43,7 @@ import picocli.CommandLine.Parameters;
             "With --json it reads objects as consume --json or kcat -J prints them, or an array of them. A key or value may be an object itself.",
             "A file is checked before its first record is written; piped input is written as it arrives. The text of a record has at most 64 MiB."
         })
-public final class Produce implements Callable<Integer> {
-    private final Streams streams;
-
-    @Mixin
-    private CommonOptions common;
+public final class Produce extends ClientCommand {
 
     @Mixin
     private ClientSettings settings;
@@ -103,15 +98,9 @@ public final class Produce implements Callable<Integer> {
     private boolean isNewTopic;
     private TopicLimits limits; // null until they are needed
 
-    public Produce(Streams streams) {
-        this.streams = streams;
-    }
-
     @Override
     public Integer call() throws IOException {
-        if (skip < 0) {
-            throw CliException.usage("--skip is " + skip, "allowed: 0 and above");
-        }
+        OptionValue.requireAtLeast("--skip", skip, 0);
         streams.interrupts().explain(ProduceLoop::stoppedBeforeWriting);
         RecordTemplate template = new RecordTemplate(
                 topic, partition, key == null ? null : key.getBytes(StandardCharsets.UTF_8), parsedHeaders());

@@ -5,6 +5,7 @@ import io.minikafka.cli.connection.LostQuorum;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.topics.TopicsDescribe;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -14,7 +15,7 @@ final class StuckPartitions {
     private StuckPartitions() {}
 
     static void requireReadable(Session session, String topic, List<TopicPartitionInfo> chosen) {
-        require(session, topic, chosen, "read", StuckPartitions::lacksLeader);
+        require(session, topic, chosen, "read", TopicsDescribe::lacksLeader);
     }
 
     /** All members of the ISR have to store a record before it counts as written. */
@@ -25,11 +26,6 @@ final class StuckPartitions {
                 chosen,
                 "written",
                 partition -> partition.isr().stream().anyMatch(partition.offlineReplicas()::contains));
-    }
-
-    private static boolean lacksLeader(TopicPartitionInfo partition) {
-        return partition.leader().isPresent()
-                && partition.offlineReplicas().contains(partition.leader().getAsInt());
     }
 
     private static void require(

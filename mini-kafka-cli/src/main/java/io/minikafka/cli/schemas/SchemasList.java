@@ -1,9 +1,8 @@
 package io.minikafka.cli.schemas;
 
 import io.minikafka.admin.SchemaAdmin;
-import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
-import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.connection.SessionCommand;
 import io.minikafka.cli.terminal.TextTable;
 import io.minikafka.common.schema.SchemaOption;
 import io.minikafka.common.schema.SchemaVersion;
@@ -17,7 +16,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code schemas list}. */
 @Command(name = "list", description = "Lists the subjects with their latest versions, or all versions of one subject.")
-public final class SchemasList extends ClientCommand {
+public final class SchemasList extends SessionCommand {
     @Parameters(arity = "0..1", paramLabel = "SUBJECT", description = "Lists the versions of this subject.")
     private String subject;
 
@@ -28,31 +27,28 @@ public final class SchemasList extends ClientCommand {
     private boolean names;
 
     @Override
-    public Integer call() {
+    protected void run(Session session) {
         List<SchemaOption> options = new ArrayList<>(subject == null ? List.of(SchemaOption.LATEST_ONLY) : List.of());
         if (deleted) {
             options.add(SchemaOption.DELETED);
         }
-        try (Session session = new Session(common)) {
-            SchemaAdmin registry = session.admin().schemas();
-            SchemaOption[] chosen = options.toArray(SchemaOption[]::new);
-            List<SchemaVersion> versions = subject == null
-                    ? session.get(registry.listSchemas(chosen))
-                    : Versions.await(session, subject, registry.listSchemas(Versions.checked(subject), chosen));
-            if (names) {
-                versions.stream()
-                        .map(version -> version.subject)
-                        .distinct()
-                        .forEach(name -> Versions.print(streams.out(), name));
-            } else if (common.json()) {
-                versions.forEach(streams.out()::json);
-            } else if (versions.isEmpty()) {
-                streams.out().line(session.none("subjects", "mini-kafka schemas add SUBJECT FILE adds one"));
-            } else {
-                print(versions, session.get(registry.describeSubjects()));
-            }
+        SchemaAdmin registry = session.admin().schemas();
+        SchemaOption[] chosen = options.toArray(SchemaOption[]::new);
+        List<SchemaVersion> versions = subject == null
+                ? session.get(registry.listSchemas(chosen))
+                : Versions.await(session, subject, registry.listSchemas(Versions.checked(subject), chosen));
+        if (names) {
+            versions.stream()
+                    .map(version -> version.subject)
+                    .distinct()
+                    .forEach(name -> Versions.print(streams.out(), name));
+        } else if (common.json()) {
+            versions.forEach(streams.out()::json);
+        } else if (versions.isEmpty()) {
+            streams.out().line(session.none("subjects", "mini-kafka schemas add SUBJECT FILE adds one"));
+        } else {
+            print(versions, session.get(registry.describeSubjects()));
         }
-        return ExitCode.OK;
     }
 
     private void print(List<SchemaVersion> versions, Map<String, SubjectSettings> settings) {

@@ -2,11 +2,10 @@ package io.minikafka.cli.tokens;
 
 import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
-import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.terminal.OptionValue;
 import io.minikafka.common.acl.UserNames;
 import io.minikafka.common.api.CreateToken;
-import io.minikafka.common.config.DurationText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -27,11 +26,7 @@ public final class TokensAdd extends ClientCommand {
     public Integer call() {
         long lifetimeMs = expires == null
                 ? 0
-                : DurationText.parse(expires)
-                        .filter(duration -> !duration.isZero())
-                        .orElseThrow(() -> CliException.usage(
-                                "--expires is '" + expires + "'", "allowed: times such as " + DurationText.EXAMPLES))
-                        .toMillis();
+                : OptionValue.positiveTime("--expires", expires).toMillis();
         try (Session session = new Session(common)) {
             CreateToken.Result created = session.call(new CreateToken.Request(UserNames.read(user), lifetimeMs));
             if (common.json()) {

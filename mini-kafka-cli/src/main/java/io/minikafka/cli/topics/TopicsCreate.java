@@ -2,10 +2,9 @@ package io.minikafka.cli.topics;
 
 import io.minikafka.admin.Execution;
 import io.minikafka.admin.NewTopic;
-import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
+import io.minikafka.cli.connection.SessionCommand;
 import io.minikafka.cli.failure.CliException;
-import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.common.config.SettingText;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.JsonObject;
@@ -20,7 +19,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code topics create}. */
 @Command(name = "create", description = "Creates topics.")
-public final class TopicsCreate extends ClientCommand {
+public final class TopicsCreate extends SessionCommand {
     @Option(
             names = {"-p", "--partitions"},
             paramLabel = "N",
@@ -54,25 +53,22 @@ public final class TopicsCreate extends ClientCommand {
     private List<String> topics;
 
     @Override
-    public Integer call() {
+    protected void run(Session session) {
         configs.replaceAll(SettingText::toNumber);
         List<NewTopic> wanted = new LinkedHashSet<>(topics)
                 .stream()
                         .map(name -> new NewTopic(name, partitions, replicationFactor).withConfigs(configs))
                         .toList();
-        try (Session session = new Session(common)) {
-            Map<String, CompletableFuture<Void>> created = session.admin()
-                    .createTopics(wanted, dryRun ? Execution.DRY_RUN : Execution.APPLY)
-                    .values();
-            for (NewTopic topic : wanted) {
-                boolean isNew = isNew(session, created.get(topic.name()));
-                report(topic.name(), isNew);
-                if (!isNew) {
-                    TopicDifferences.warning(session, topic).ifPresent(streams::warn);
-                }
+        Map<String, CompletableFuture<Void>> created = session.admin()
+                .createTopics(wanted, dryRun ? Execution.DRY_RUN : Execution.APPLY)
+                .values();
+        for (NewTopic topic : wanted) {
+            boolean isNew = isNew(session, created.get(topic.name()));
+            report(topic.name(), isNew);
+            if (!isNew) {
+                TopicDifferences.warning(session, topic).ifPresent(streams::warn);
             }
         }
-        return ExitCode.OK;
     }
 
     /** False if the topic exists already and {@code --if-not-exists} accepts it. */

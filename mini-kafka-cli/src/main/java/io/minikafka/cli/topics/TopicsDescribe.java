@@ -119,7 +119,8 @@ public final class TopicsDescribe extends SessionCommand {
                 : "none, see mini-kafka doctor";
     }
 
-    private static boolean lacksLeader(TopicPartitionInfo partition) {
+    /** Whether the partition has a leader that does not answer. */
+    public static boolean lacksLeader(TopicPartitionInfo partition) {
         return partition.leader().isPresent()
                 && partition.offlineReplicas().contains(partition.leader().getAsInt());
     }

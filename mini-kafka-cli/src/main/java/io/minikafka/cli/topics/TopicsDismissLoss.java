@@ -1,8 +1,7 @@
 package io.minikafka.cli.topics;
 
-import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
-import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.connection.SessionCommand;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.common.api.DismissLosses;
 import io.minikafka.common.rpc.Json;
@@ -19,19 +18,16 @@ import picocli.CommandLine.Parameters;
             "Until then doctor, topics check and the metrics report a loss, also after a restart. This changes no records."
                     + " A broker that is down keeps its report."
         })
-public final class TopicsDismissLoss extends ClientCommand {
+public final class TopicsDismissLoss extends SessionCommand {
     @Parameters(paramLabel = "TOPIC", arity = "0..*", description = "Default: all topics, including the internal ones.")
     private List<String> topics = List.of();
 
     @Override
-    public Integer call() {
-        List<DismissLosses.Replica> replicas;
-        try (Session session = new Session(common)) {
-            topics.forEach(session::topic);
-            replicas = session.call(
-                            new DismissLosses.Request(topics.isEmpty() ? Optional.empty() : Optional.of(topics)))
-                    .replicas;
-        }
+    protected void run(Session session) {
+        topics.forEach(session::topic);
+        List<DismissLosses.Replica> replicas = session.call(
+                        new DismissLosses.Request(topics.isEmpty() ? Optional.empty() : Optional.of(topics)))
+                .replicas;
         for (DismissLosses.Replica replica : replicas) {
             if (common.json()) {
                 streams.out().json(Session.object(Json.text(replica)));
@@ -46,6 +42,5 @@ public final class TopicsDismissLoss extends ClientCommand {
                                     ? "no loss to dismiss"
                                     : "dismissed the losses of " + Amount.count(replicas.size(), "replica"));
         }
-        return ExitCode.OK;
     }
 }

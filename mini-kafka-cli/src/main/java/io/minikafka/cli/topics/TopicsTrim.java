@@ -13,8 +13,6 @@ import io.minikafka.cli.topics.TrimPlan.Cut;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.DeleteRecords;
 import io.minikafka.common.rpc.RpcError;
-import java.time.InstantSource;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.function.Predicate;
 import picocli.CommandLine.Command;
@@ -52,7 +50,7 @@ public final class TopicsTrim extends ClientCommand {
 
     @Override
     public Integer call() {
-        StartPlace place = StartPlace.parse("--before", before, InstantSource.system(), ZoneId.systemDefault());
+        StartPlace place = StartPlace.parse("--before", before);
         try (Session session = new Session(common, AclOperation.DELETE)) {
             TrimPlan plan = new TrimPlan(session, place);
             List<Cut> cuts = TopicSelection.names(session, words).stream()

@@ -1,9 +1,8 @@
 package io.minikafka.cli.users;
 
 import io.minikafka.cli.acls.AclNames;
-import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
-import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.connection.SessionCommand;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.common.acl.Acl;
@@ -26,7 +25,7 @@ import picocli.CommandLine.Parameters;
         name = "add",
         description = "Adds a user, grants the permissions that the options name, and prints the password.",
         footer = "Example: mini-kafka users add billing --read 'orders*' --group billing")
-public final class UsersAdd extends ClientCommand {
+public final class UsersAdd extends SessionCommand {
     @Mixin
     private PasswordInput password;
 
@@ -65,31 +64,28 @@ public final class UsersAdd extends ClientCommand {
     private String name;
 
     @Override
-    public Integer call() {
+    protected void run(Session session) {
         name = UserNames.read(name);
-        try (Session session = new Session(common)) {
-            List<Acl> grants = grants();
-            if (!force) {
-                grants.forEach(new AclNames(session)::check);
-            }
-            if (admin && !yes) {
-                streams.warn("an administrator may do everything, and so change users and ACLs");
-                Confirmation.require(streams, "Add " + name + " as an administrator?", "--yes does not ask");
-            }
-            Optional<Namesake> namesake = Namesake.find(session, name);
-            List<Acl> existing = Grants.of(session, name);
-            NewPassword result = session.call(new CreateUser.Request(
-                    name, admin, new CreateUser.Grants(read, write, groups), password.read(streams)));
-            PasswordInput.print(streams, name, result, "was added", common.json());
-            namesake.ifPresent(found -> found.warn(streams));
-            grants.forEach(acl -> AclNames.warn(streams, acl));
-            if (!existing.isEmpty()) {
-                streams.warn(name + " also gets the permissions of "
-                        + Amount.count(existing.size(), "ACL")
-                        + " that had this name before; see mini-kafka acls list");
-            }
+        List<Acl> grants = grants();
+        if (!force) {
+            grants.forEach(new AclNames(session)::check);
         }
-        return ExitCode.OK;
+        if (admin && !yes) {
+            streams.warn("an administrator may do everything, and so change users and ACLs");
+            Confirmation.require(streams, "Add " + name + " as an administrator?", "--yes does not ask");
+        }
+        Optional<Namesake> namesake = Namesake.find(session, name);
+        List<Acl> existing = Grants.of(session, name);
+        NewPassword result = session.call(new CreateUser.Request(
+                name, admin, new CreateUser.Grants(read, write, groups), password.read(streams)));
+        PasswordInput.print(streams, name, result, "was added", common.json());
+        namesake.ifPresent(found -> found.warn(streams));
+        grants.forEach(acl -> AclNames.warn(streams, acl));
+        if (!existing.isEmpty()) {
+            streams.warn(name + " also gets the permissions of "
+                    + Amount.count(existing.size(), "ACL")
+                    + " that had this name before; see mini-kafka acls list");
+        }
     }
 
     /** One ACL for each name in the options. */

@@ -1,8 +1,7 @@
 package io.minikafka.cli.users;
 
-import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
-import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.connection.SessionCommand;
 import io.minikafka.common.acl.UserNames;
 import io.minikafka.common.api.ChangePassword;
 import java.util.Optional;
@@ -12,7 +11,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code users passwd}. */
 @Command(name = "passwd", description = "Changes the password of a user, and prints it. Their tokens stay valid.")
-public final class UsersPasswd extends ClientCommand {
+public final class UsersPasswd extends SessionCommand {
     @Mixin
     private PasswordInput password;
 
@@ -20,18 +19,15 @@ public final class UsersPasswd extends ClientCommand {
     private String name;
 
     @Override
-    public Integer call() {
+    protected void run(Session session) {
         name = UserNames.read(name);
-        try (Session session = new Session(common)) {
-            Optional<Namesake> namesake = Namesake.find(session, name);
-            PasswordInput.print(
-                    streams,
-                    name,
-                    session.call(new ChangePassword.Request(name, password.read(streams))),
-                    "has the new password",
-                    common.json());
-            namesake.ifPresent(found -> found.warn(streams));
-        }
-        return ExitCode.OK;
+        Optional<Namesake> namesake = Namesake.find(session, name);
+        PasswordInput.print(
+                streams,
+                name,
+                session.call(new ChangePassword.Request(name, password.read(streams))),
+                "has the new password",
+                common.json());
+        namesake.ifPresent(found -> found.warn(streams));
     }
 }

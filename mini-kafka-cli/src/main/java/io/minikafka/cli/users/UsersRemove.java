@@ -2,10 +2,9 @@ package io.minikafka.cli.users;
 
 import io.minikafka.cli.acls.AclText;
 import io.minikafka.cli.acls.LockoutGuard;
-import io.minikafka.cli.connection.ClientCommand;
 import io.minikafka.cli.connection.Session;
+import io.minikafka.cli.connection.SessionCommand;
 import io.minikafka.cli.failure.CliException;
-import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.common.acl.Acl;
@@ -21,7 +20,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code users remove}. */
 @Command(name = "remove", description = "Removes a user, their tokens, and the ACLs that allow them something.")
-public final class UsersRemove extends ClientCommand {
+public final class UsersRemove extends SessionCommand {
     @Mixin
     private Confirmation consent;
 
@@ -37,36 +36,33 @@ public final class UsersRemove extends ClientCommand {
     private String name;
 
     @Override
-    public Integer call() {
+    protected void run(Session session) {
         name = UserNames.read(name);
-        try (Session session = new Session(common)) {
-            DescribeUsers.Result all = session.call(new DescribeUsers.Request());
-            Optional<Namesake> namesake = Namesake.in(all, name);
-            DescribeUsers.User user = all.users.stream()
-                    .filter(each -> each.name.equals(name))
-                    .findFirst()
-                    .orElseThrow(() -> notStored(all.users, namesake));
-            namesake.ifPresent(found -> found.warn(streams));
-            List<Acl> acls = keepAcls ? List.of() : Grants.of(session, name);
-            new LockoutGuard(session, streams, LockoutGuard.Mode.of(force, consent.isDryRun()))
-                    .beforeRemovingUser(name, acls);
+        DescribeUsers.Result all = session.call(new DescribeUsers.Request());
+        Optional<Namesake> namesake = Namesake.in(all, name);
+        DescribeUsers.User user = all.users.stream()
+                .filter(each -> each.name.equals(name))
+                .findFirst()
+                .orElseThrow(() -> notStored(all.users, namesake));
+        namesake.ifPresent(found -> found.warn(streams));
+        List<Acl> acls = keepAcls ? List.of() : Grants.of(session, name);
+        new LockoutGuard(session, streams, LockoutGuard.Mode.of(force, consent.isDryRun()))
+                .beforeRemovingUser(name, acls);
 
-            if (!acls.isEmpty() && !common.json()) {
-                AclText.print(streams, acls, false);
-            }
-            String what = described(user, acls);
-            if (consent.isDryRun()) {
-                streams.out().line(what + " would be removed; nothing was changed");
-                return ExitCode.OK;
-            }
-            consent.ask(streams, "Remove " + what + "?");
-            DeleteUser.Result removed = session.call(new DeleteUser.Request(
-                    name, keepAcls, Optional.of(new DeleteUser.Shown(user.passwordChangedMs, acls))));
-            if (!common.json()) {
-                streams.say(described(user, removed.acls) + " was removed");
-            }
+        if (!acls.isEmpty() && !common.json()) {
+            AclText.print(streams, acls, false);
         }
-        return ExitCode.OK;
+        String what = described(user, acls);
+        if (consent.isDryRun()) {
+            streams.out().line(what + " would be removed; nothing was changed");
+            return;
+        }
+        consent.ask(streams, "Remove " + what + "?");
+        DeleteUser.Result removed = session.call(new DeleteUser.Request(
+                name, keepAcls, Optional.of(new DeleteUser.Shown(user.passwordChangedMs, acls))));
+        if (!common.json()) {
+            streams.say(described(user, removed.acls) + " was removed");
+        }
     }
 
     private static String described(DescribeUsers.User user, List<Acl> acls) {
