@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.minikafka.broker.clock.BrokerClock;
+import io.minikafka.broker.cluster.controller.AsideReason;
 import io.minikafka.broker.cluster.controller.Controller;
 import io.minikafka.broker.cluster.controller.ControllerRequest;
 import io.minikafka.broker.cluster.controller.DataLoss;
@@ -88,7 +89,8 @@ final class ControllerServiceTest {
 
     private static void beat(ControllerService service, int id) {
         service.heartbeat(
-                        new ControllerRequest.Heartbeat(id, 1, 1, false, Set.of(), Map.of()),
+                        new ControllerRequest.Heartbeat(
+                                id, 1, 1, false, Set.of(), Map.of(), Set.of(), AsideReason.NONE),
                         true,
                         TestShares.channel())
                 .join();

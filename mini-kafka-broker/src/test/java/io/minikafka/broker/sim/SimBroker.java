@@ -1,5 +1,6 @@
 package io.minikafka.broker.sim;
 
+import io.minikafka.broker.cluster.controller.AsideReason;
 import io.minikafka.broker.cluster.controller.ControllerRequest;
 import io.minikafka.broker.cluster.controller.ControllerRequest.Heartbeat;
 import io.minikafka.broker.cluster.controller.ControllerRequest.RegisterBroker;
@@ -157,7 +158,8 @@ final class SimBroker {
         if (epoch == NOT_REGISTERED) {
             register();
         } else {
-            Heartbeat request = new Heartbeat(id, epoch, image().version(), stopping, lostTails, logEnds);
+            Heartbeat request = new Heartbeat(
+                    id, epoch, image().version(), stopping, lostTails, logEnds, Set.of(), AsideReason.NONE);
             long sentMs = world.nowMs;
             askController(request, (refusal, version) -> answered(request, sentMs, refusal));
         }

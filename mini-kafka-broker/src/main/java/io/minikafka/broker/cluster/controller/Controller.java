@@ -18,8 +18,8 @@ import java.util.function.LongSupplier;
 public final class Controller {
     private static final long TICK_MS = 500;
 
-    final BrokerTable brokers;
-    final UncleanElections uncleanElections;
+    private final BrokerTable brokers;
+    private final UncleanElections uncleanElections;
     final DamagedReplicas damaged = new DamagedReplicas();
     private final Reassignments reassignments;
 
@@ -84,7 +84,7 @@ public final class Controller {
         for (ControllerRequest request : requests) {
             Optional<BrokerException> refusal = Optional.empty();
             try {
-                request.decide(this, draft);
+                apply(request, draft);
             } catch (BrokerException e) {
                 refusal = Optional.of(e);
             }
@@ -103,5 +103,35 @@ public final class Controller {
             settledVersion = draft.hasChanges() ? -1 : image.version();
         }
         return new Decision(draft.changes(), answers, Math.min(brokers.nextTimeoutMs(draft), nowMs + TICK_MS));
+    }
+
+    /** @throws BrokerException if the request is refused. Then it has changed nothing. */
+    void apply(ControllerRequest request, Draft draft) {
+        switch (request) {
+            case ControllerRequest.RegisterBroker register -> brokers.register(register, draft);
+            case ControllerRequest.Heartbeat heartbeat -> {
+                brokers.heartbeat(heartbeat, draft);
+                uncleanElections.report(heartbeat);
+                damaged.report(heartbeat.id(), heartbeat.damaged());
+            }
+            case ControllerRequest.BrokerGone gone -> brokers.gone(gone, draft);
+            case ControllerRequest.AlterPartition alter -> {
+                BrokerTable.requireEpoch(draft, alter.id(), alter.epoch());
+                IsrChanges.alter(alter, brokers, draft);
+            }
+            case ControllerRequest.ChangeMetadata(MetadataCommand command, boolean repeated) -> {
+                if (!repeated || !command.isDone(draft.image())) {
+                    Commands.apply(command, draft);
+                }
+            }
+            case ControllerRequest.ReassignPartition move ->
+                Reassignments.begin(move.partition(), move.target(), move.mayResize(), draft);
+            case ControllerRequest.RemoveBroker remove -> Removal.begin(remove.id(), remove.loss(), damage(), draft);
+            case ControllerRequest.ElectPreferred elect -> {
+                damaged.requireIntactFirstReplica(elect.partition(), draft);
+                Reassignments.preferFirstReplica(elect.partition(), draft);
+            }
+            case ControllerRequest.ElectUnclean elect -> uncleanElections.electUnclean(elect.partition(), draft);
+        }
     }
 }

@@ -6,20 +6,12 @@ import io.minikafka.broker.metadata.MetadataCommand;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.Endpoint;
 import io.minikafka.common.api.NodeRole;
-import io.minikafka.common.error.BrokerException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
 /** What brokers and administrators ask of the controller. */
 public sealed interface ControllerRequest {
-    /**
-     * Lets the controller decide.
-     *
-     * @throws BrokerException if it refuses. Then it has changed nothing.
-     */
-    void decide(Controller controller, Draft draft);
-
     /**
      * A broker has started.
      *
@@ -37,13 +29,7 @@ public sealed interface ControllerRequest {
             List<Endpoint> endpoints,
             NodeRole role,
             long previousEpoch)
-            implements ControllerRequest {
-
-        @Override
-        public void decide(Controller controller, Draft draft) {
-            controller.brokers.register(this, draft);
-        }
-    }
+            implements ControllerRequest {}
 
     /**
      * A broker is alive.
@@ -63,57 +49,21 @@ public sealed interface ControllerRequest {
             Map<TopicPartition, EpochEnd> logEnds,
             Set<TopicPartition> damaged,
             AsideReason aside)
-            implements ControllerRequest {
-        /** From a broker without damage. */
-        public Heartbeat(
-                int id,
-                long epoch,
-                long version,
-                boolean stopping,
-                Set<TopicPartition> offline,
-                Map<TopicPartition, EpochEnd> logEnds) {
-            this(id, epoch, version, stopping, offline, logEnds, Set.of(), AsideReason.NONE);
-        }
-
-        @Override
-        public void decide(Controller controller, Draft draft) {
-            controller.brokers.heartbeat(this, draft);
-            controller.uncleanElections.report(this);
-            controller.damaged.report(id, damaged);
-        }
-    }
+            implements ControllerRequest {}
 
     /** Nobody listens on the port of a broker any more. */
-    record BrokerGone(int id, long epoch) implements ControllerRequest {
-        @Override
-        public void decide(Controller controller, Draft draft) {
-            controller.brokers.gone(this, draft);
-        }
-    }
+    record BrokerGone(int id, long epoch) implements ControllerRequest {}
 
     /** The leader of a partition wants another ISR. */
     record AlterPartition(int id, long epoch, TopicPartition partition, IsrProposal proposal)
-            implements ControllerRequest {
-        @Override
-        public void decide(Controller controller, Draft draft) {
-            BrokerTable.requireEpoch(draft, id, epoch);
-            IsrChanges.alter(this, controller.brokers, draft);
-        }
-    }
+            implements ControllerRequest {}
 
     /**
      * A client changes topics, or a broker needs producer ids.
      *
      * @param repeated whether an earlier controller may have decided the command
      */
-    record ChangeMetadata(MetadataCommand command, boolean repeated) implements ControllerRequest {
-        @Override
-        public void decide(Controller controller, Draft draft) {
-            if (!repeated || !command.isDone(draft.image())) {
-                Commands.apply(command, draft);
-            }
-        }
-    }
+    record ChangeMetadata(MetadataCommand command, boolean repeated) implements ControllerRequest {}
 
     /**
      * Moves a partition to other brokers.
@@ -122,39 +72,18 @@ public sealed interface ControllerRequest {
      * @param mayResize whether the number of replicas may change
      */
     record ReassignPartition(TopicPartition partition, List<Integer> target, boolean mayResize)
-            implements ControllerRequest {
-        @Override
-        public void decide(Controller controller, Draft draft) {
-            Reassignments.begin(partition, target, mayResize, draft);
-        }
-    }
+            implements ControllerRequest {}
 
     /**
      * The replicas of a broker move away. Then it is no part of the cluster any more.
      *
      * @param loss whether it may be down with the only complete replica of a partition
      */
-    record RemoveBroker(int id, DataLoss loss) implements ControllerRequest {
-        @Override
-        public void decide(Controller controller, Draft draft) {
-            Removal.begin(id, loss, controller.damage(), draft);
-        }
-    }
+    record RemoveBroker(int id, DataLoss loss) implements ControllerRequest {}
 
     /** An administrator wants the first replica to lead again. */
-    record ElectPreferred(TopicPartition partition) implements ControllerRequest {
-        @Override
-        public void decide(Controller controller, Draft draft) {
-            controller.damaged.requireIntactFirstReplica(partition, draft);
-            Reassignments.preferFirstReplica(partition, draft);
-        }
-    }
+    record ElectPreferred(TopicPartition partition) implements ControllerRequest {}
 
     /** An administrator accepts that committed records are lost. */
-    record ElectUnclean(TopicPartition partition) implements ControllerRequest {
-        @Override
-        public void decide(Controller controller, Draft draft) {
-            controller.uncleanElections.electUnclean(partition, draft);
-        }
-    }
+    record ElectUnclean(TopicPartition partition) implements ControllerRequest {}
 }

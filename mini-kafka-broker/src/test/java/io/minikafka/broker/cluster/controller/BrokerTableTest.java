@@ -22,7 +22,8 @@ final class BrokerTableTest {
             new MetadataImage(9, Map.of(), Map.of(1, BROKER), 0, SecurityImage.EMPTY);
 
     private static ErrorCode refusal(int id, long epoch) {
-        ControllerRequest heartbeat = new ControllerRequest.Heartbeat(id, epoch, epoch, false, Set.of(), Map.of());
+        ControllerRequest heartbeat = new ControllerRequest.Heartbeat(
+                id, epoch, epoch, false, Set.of(), Map.of(), Set.of(), AsideReason.NONE);
         return new Controller(1000, ElectionConfig.DEFAULT)
                 .decide(IMAGE, List.of(heartbeat), 0)
                 .answers()

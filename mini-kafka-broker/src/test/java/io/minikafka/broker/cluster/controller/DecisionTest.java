@@ -61,7 +61,7 @@ final class DecisionTest {
                 Map.of(1, broker(1).with(State.FENCED), 2, broker(2)),
                 0,
                 SecurityImage.EMPTY);
-        Heartbeat started = new Heartbeat(1, 1, 7, false, Set.of(), Map.of());
+        Heartbeat started = new Heartbeat(1, 1, 7, false, Set.of(), Map.of(), Set.of(), AsideReason.NONE);
         List<MetadataEntry> entries = new Controller(1000, ElectionConfig.DEFAULT)
                 .decide(before, List.of(started), 0)
                 .entries(before.version());

@@ -93,7 +93,7 @@ final class FormatInUseTest {
         assertThat(change(new MetadataCommand.UseFormat(PREVIOUS))).isEmpty();
 
         assertThat(image.format()).isEqualTo(PREVIOUS);
-        BrokerException refusal = decide(new ControllerRequest.Heartbeat(2, 5, 9, false, Set.of(), Map.of()))
+        BrokerException refusal = decide(new ControllerRequest.Heartbeat(2, 5, 9, false, Set.of(), Map.of(), Set.of(), AsideReason.NONE))
                 .orElseThrow();
         assertThat(refusal.code()).isEqualTo(ErrorCode.STALE_BROKER_EPOCH);
         assertThat(refusal).hasMessageContaining(PreviousRelease.HOW_TO_UPGRADE);

@@ -45,7 +45,7 @@ final class IsrChangesTest {
     }
 
     private Heartbeat heartbeat(Set<TopicPartition> offline) {
-        return new Heartbeat(2, 1, image.version(), false, offline, Map.of());
+        return new Heartbeat(2, 1, image.version(), false, offline, Map.of(), Set.of(), AsideReason.NONE);
     }
 
     /** The leader believes for a moment that the follower is in sync, because it had all records just before. */

@@ -134,7 +134,7 @@ final class LeavingIsrsTest {
                 Controller controller = new Controller(1000, ElectionConfig.DEFAULT);
                 for (int requests = 1 + random.nextInt(3); requests > 0; requests--) {
                     var _ = catchThrowableOfType( // a refusal changes nothing
-                            BrokerException.class, () -> someRequest(random).decide(controller, draft));
+                            BrokerException.class, () -> controller.apply(someRequest(random), draft));
                 }
                 draft.electLeaders();
                 Decision decision = new Decision(draft.changes(), List.of(), 0);
@@ -162,7 +162,7 @@ final class LeavingIsrsTest {
         int id = 1 + random.nextInt(4);
         return switch (random.nextInt(5)) {
             case 0, 1 -> new BrokerGone(id, 1);
-            case 2, 3 -> new Heartbeat(id, 1, 7, random.nextInt(4) == 0, Set.of(), Map.of());
+            case 2, 3 -> new Heartbeat(id, 1, 7, random.nextInt(4) == 0, Set.of(), Map.of(), Set.of(), AsideReason.NONE);
             default ->
                 new ChangeMetadata(
                         new MetadataCommand.CreateTopic(topic("new" + id, 2, at -> someBrokers(random))), false);

@@ -40,7 +40,7 @@ final class ManyPartitionsTest {
     void aHeartbeatOfAnIdleClusterLooksAtNoPartition() {
         MetadataImage image = ledBy(1);
         List<ControllerRequest> heartbeat =
-                List.of(new ControllerRequest.Heartbeat(2, 1, 1, false, Set.of(), Map.of()));
+                List.of(new ControllerRequest.Heartbeat(2, 1, 1, false, Set.of(), Map.of(), Set.of(), AsideReason.NONE));
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         controller.decide(image, heartbeat, 0);
 

@@ -38,7 +38,7 @@ final class UncleanElectionTest {
         assertThat(leader(image)).isEqualTo(PartitionImage.NO_LEADER);
         for (int ms = 0; ms <= 10_000; ms += 500) {
             ControllerRequest alive = new ControllerRequest.Heartbeat(
-                    2, 1, image.version(), false, Set.of(), Map.of(ORDERS, new EpochEnd(0, 5)));
+                    2, 1, image.version(), false, Set.of(), Map.of(ORDERS, new EpochEnd(0, 5)), Set.of(), AsideReason.NONE);
             image = decide(controller, image, alive, ms);
         }
         return leader(image);
@@ -109,8 +109,8 @@ final class UncleanElectionTest {
                         NodeRole.COMBINED,
                         previousEpoch),
                 new ControllerRequest.Heartbeat(
-                        1, 2, 2, false, isReported ? Set.of(ORDERS) : Set.of(), Map.of(ORDERS, new EpochEnd(0, 3))),
-                new ControllerRequest.Heartbeat(2, 1, 2, false, Set.of(), Map.of(ORDERS, new EpochEnd(0, 5))))) {
+                        1, 2, 2, false, isReported ? Set.of(ORDERS) : Set.of(), Map.of(ORDERS, new EpochEnd(0, 3)), Set.of(), AsideReason.NONE),
+                new ControllerRequest.Heartbeat(2, 1, 2, false, Set.of(), Map.of(ORDERS, new EpochEnd(0, 5)), Set.of(), AsideReason.NONE))) {
             image = decide(controller, image, request, 0);
         }
 
