@@ -34,12 +34,10 @@ import java.util.stream.Stream;
 /** The image as it will be after the decisions made so far, and the changes that lead there. */
 final class Draft {
     final long nowMs;
-    private final long base;
-    private final Set<Integer> known; // the brokers before
     private final Map<String, TopicImage> topics;
     private final Map<Integer, BrokerImage> brokers;
-    private final Map<String, Optional<TopicImage>> changedTopics = new TreeMap<>();
-    private final Map<Integer, Optional<BrokerImage>> changedBrokers = new TreeMap<>();
+    private final Set<String> changedTopics = new TreeSet<>(); // also the removed ones, as in the next
+    private final Set<Integer> changedBrokers = new TreeSet<>();
     private final Map<TopicPartition, PartitionImage> changedPartitions = new HashMap<>();
     private OptionalInt leaver = OptionalInt.empty(); // the last broker that has left all ISRs
 
@@ -58,10 +56,8 @@ final class Draft {
 
     Draft(MetadataImage image, long nowMs) {
         this.nowMs = nowMs;
-        base = image.version();
         topics = new TreeMap<>(image.topics());
         brokers = new TreeMap<>(image.brokers());
-        known = image.brokers().keySet();
         nextProducerId = image.nextProducerId();
         security = image.security();
         brokerConfigs = image.brokerConfigs();
@@ -74,7 +70,7 @@ final class Draft {
 
     /** The version of the metadata once the changes are applied. */
     long nextVersion() {
-        return base + 1;
+        return first.version() + 1;
     }
 
     Map<String, TopicImage> topics() {
@@ -92,12 +88,12 @@ final class Draft {
 
     void put(TopicImage topic) {
         topics.put(topic.name(), topic);
-        changedTopics.put(topic.name(), Optional.of(topic));
+        changedTopics.add(topic.name());
     }
 
     void removeTopic(String name) {
         topics.remove(name);
-        changedTopics.put(name, Optional.empty());
+        changedTopics.add(name);
         changedPartitions.keySet().removeIf(id -> id.topic().equals(name));
     }
 
@@ -149,8 +145,7 @@ final class Draft {
 
     /** The image with the changes so far, except those of partitions. */
     MetadataImage image() {
-        return new MetadataImage(
-                base,
+        return new MetadataImage(first.version(),
                 topics,
                 brokers,
                 nextProducerId,
@@ -164,12 +159,12 @@ final class Draft {
 
     void put(BrokerImage broker) {
         brokers.put(broker.id(), broker);
-        changedBrokers.put(broker.id(), Optional.of(broker));
+        changedBrokers.add(broker.id());
     }
 
     void removeBroker(int id) {
         brokers.remove(id);
-        changedBrokers.put(id, Optional.empty());
+        changedBrokers.add(id);
     }
 
     /** @throws BrokerException {@link ErrorCode#UNKNOWN_TOPIC_OR_PARTITION} */
@@ -251,48 +246,42 @@ final class Draft {
 
     /** Their order matters if they do not fit into one entry of the metadata log: see {@link Decision#entries}. */
     List<MetadataChange> changes() {
-        Stream<MetadataChange> ofFirstBrokers = changedBrokers.keySet().stream()
-                .filter(this::comesFirst)
-                .map(id -> new MetadataChange.PutBroker(brokers.get(id)));
-        Stream<MetadataChange> ofOtherBrokers = changedBrokers.entrySet().stream()
-                .filter(broker -> !comesFirst(broker.getKey()))
-                .map(broker -> broker.getValue()
-                        .<MetadataChange>map(MetadataChange.PutBroker::new)
-                        .orElseGet(() -> new MetadataChange.RemoveBroker(broker.getKey())));
-        Stream<MetadataChange> ofTopics = changedTopics.entrySet().stream()
-                .map(topic -> topic.getValue()
-                        .<MetadataChange>map(image -> new MetadataChange.PutTopic(withPartitions(image)))
-                        .orElseGet(() -> new MetadataChange.RemoveTopic(topic.getKey())));
-        Stream<MetadataChange> ofProducers = Stream.of(nextProducerId)
-                .filter(next -> next != first.nextProducerId())
-                .map(MetadataChange.PutNextProducerId::new);
-        Stream<MetadataChange> ofSecurity = securityChanges.stream().map(MetadataChange.ChangeSecurity::new);
-        Stream<MetadataChange> ofFormat =
-                Stream.of(format).filter(used -> used != first.format()).map(MetadataChange.PutFormat::new);
-        Stream<MetadataChange> ofStreams = mayHaveStreamsGroups == first.mayHaveStreamsGroups()
-                ? Stream.empty()
-                : Stream.of(new MetadataChange.UseStreamsGroups());
-        Stream<MetadataChange> ofGroups = changedGroups.stream()
-                .map(group -> new MetadataChange.PutGroupConfigs(group, groupConfigs.stored(group)));
-        return Stream.of(
-                        ofFormat,
-                        ofStreams,
-                        ofFirstBrokers,
-                        ofGroups, // a group stops accepting a grown topic before that is deleted
-                        ofTopics,
-                        partitionChanges(),
-                        configChanges.stream(),
-                        ofSecurity,
-                        ofOtherBrokers,
-                        ofProducers,
-                        mirrorChanges().stream())
-                .flatMap(change -> change)
-                .toList();
+        List<MetadataChange> changes = new ArrayList<>();
+        if (format != first.format()) {
+            changes.add(new MetadataChange.PutFormat(format));
+        }
+        if (mayHaveStreamsGroups != first.mayHaveStreamsGroups()) {
+            changes.add(new MetadataChange.UseStreamsGroups());
+        }
+        changedBrokers.stream().filter(this::comesFirst).forEach(id -> changes.add(brokerChange(id)));
+        for (String group : changedGroups) { // a group stops accepting a grown topic before that is deleted
+            changes.add(new MetadataChange.PutGroupConfigs(group, groupConfigs.stored(group)));
+        }
+        changedTopics.forEach(name -> changes.add(topicChange(name)));
+        partitionChanges().forEach(changes::add);
+        changes.addAll(configChanges);
+        securityChanges.forEach(change -> changes.add(new MetadataChange.ChangeSecurity(change)));
+        changedBrokers.stream().filter(id -> !comesFirst(id)).forEach(id -> changes.add(brokerChange(id)));
+        if (nextProducerId != first.nextProducerId()) {
+            changes.add(new MetadataChange.PutNextProducerId(nextProducerId));
+        }
+        changes.addAll(mirrorChanges());
+        return List.copyOf(changes);
+    }
+
+    private MetadataChange brokerChange(int id) {
+        BrokerImage broker = brokers.get(id);
+        return broker == null ? new MetadataChange.RemoveBroker(id) : new MetadataChange.PutBroker(broker);
+    }
+
+    private MetadataChange topicChange(String name) {
+        TopicImage topic = topics.get(name);
+        return topic == null ? new MetadataChange.RemoveTopic(name) : new MetadataChange.PutTopic(withPartitions(topic));
     }
 
     private Stream<MetadataChange> partitionChanges() {
         Map<TopicPartition, PartitionImage> single = new HashMap<>(changedPartitions);
-        single.keySet().removeIf(id -> changedTopics.containsKey(id.topic()));
+        single.keySet().removeIf(id -> changedTopics.contains(id.topic()));
         List<LeaveIsrs> together = leaver.stream()
                 .filter(broker -> inSync(broker).isEmpty())
                 .mapToObj(broker -> takeLeaving(broker, single))
@@ -346,7 +335,7 @@ final class Draft {
 
     /** Whether partitions may be changed because of what has changed about this broker. */
     private boolean comesFirst(int broker) {
-        return isActive(broker) || (brokers.containsKey(broker) && !known.contains(broker));
+        return isActive(broker) || (brokers.containsKey(broker) && !first.brokers().containsKey(broker));
     }
 
     private TopicImage withPartitions(TopicImage topic) {
