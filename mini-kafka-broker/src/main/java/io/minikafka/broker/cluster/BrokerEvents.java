@@ -75,8 +75,7 @@ final class BrokerEvents {
     }
 
     private static boolean isInSync(int id, MetadataImage image) {
-        return image.topics().values().stream()
-                .flatMap(topic -> topic.replicas().stream())
+        return image.partitions()
                 .allMatch(partition ->
                         !partition.replicas().contains(id) || partition.isr().contains(id));
     }

@@ -5,7 +5,6 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Decides whether a broker that belongs to no cluster founds one, joins one or waits. All brokers of the list in
@@ -66,8 +65,7 @@ final class ClusterBootstrap {
                     "brokers " + ids(withTopics) + " have topics from the time when they were single brokers; only one"
                             + " broker can bring its topics into a new cluster, so start the others with new data folders");
         }
-        DescribeCluster.Self founder = Stream.of(withTopics, all)
-                .flatMap(List::stream)
+        DescribeCluster.Self founder = all.stream()
                 .min(Comparator.comparing((DescribeCluster.Self broker) -> !broker.hasTopics)
                         .thenComparingInt(broker -> broker.id))
                 .orElseThrow();

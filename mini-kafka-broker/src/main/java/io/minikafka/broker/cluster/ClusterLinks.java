@@ -1,7 +1,6 @@
 package io.minikafka.broker.cluster;
 
 import io.minikafka.broker.cluster.Membership.Standing;
-import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.CheckLink;
@@ -134,9 +133,7 @@ public final class ClusterLinks {
 
     /** Nothing has to be decided about a node that is fenced already. */
     private static boolean isUrgent(LinkReport report, MetadataImage image) {
-        return report.unreachable.stream()
-                .map(link -> image.brokers().get(link.brokerId))
-                .anyMatch(node -> node != null && node.state() == BrokerImage.State.ACTIVE);
+        return report.unreachable.stream().anyMatch(link -> image.isActive(link.brokerId));
     }
 
     private void watchLease(LinkComparison comparison) {

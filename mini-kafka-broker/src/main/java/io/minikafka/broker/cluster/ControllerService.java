@@ -230,18 +230,13 @@ final class ControllerService {
                 .forEach(broker -> probe(broker.id(), broker.epoch()));
     }
 
-    private boolean isActive(int id) {
-        BrokerImage broker = image.get().brokers().get(id);
-        return broker != null && broker.state() == BrokerImage.State.ACTIVE;
-    }
-
     private void changeVoters() {
         if (changesVoters) {
             return;
         }
         Map<Integer, InetSocketAddress> current = new TreeMap<>(log.voters());
         Set<Integer> ready = new HashSet<>(withLog);
-        ready.removeIf(id -> !isActive(id));
+        ready.removeIf(id -> !image.get().isActive(id));
         Map<Integer, InetSocketAddress> next = Voters.next(image.get(), current, ready, withoutLog);
         if (next.equals(current)) {
             return;

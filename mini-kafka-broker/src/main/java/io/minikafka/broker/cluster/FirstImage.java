@@ -26,21 +26,9 @@ final class FirstImage {
     static MetadataImage of(MetadataImage single, BrokerImage founder, int folderFormat) {
         Map<String, TopicImage> topics = new TreeMap<>();
         single.topics().forEach((name, topic) -> topics.put(name, converted(topic, founder.id())));
-        return new MetadataImage(
-                1,
-                topics,
-                Map.of(founder.id(), founder),
-                single.nextProducerId(),
-                single.security(),
-                single.brokerConfigs(),
-                single.groupConfigs(),
-                single.mirrors(),
-                Math.max(
-                        single.format(),
-                        folderFormat > PreviousRelease.FOLDER_FORMAT
-                                ? MetadataFormat.NEWEST
-                                : PreviousRelease.METADATA_FORMAT),
-                single.mayHaveStreamsGroups());
+        int format =
+                folderFormat > PreviousRelease.FOLDER_FORMAT ? MetadataFormat.NEWEST : PreviousRelease.METADATA_FORMAT;
+        return single.movedTo(Map.of(founder.id(), founder), 1, topics).withFormat(format);
     }
 
     private static TopicImage converted(TopicImage topic, int founder) {

@@ -108,10 +108,8 @@ final class IsrProposals implements IsrRequests {
 
     /** The controller would refuse it. Mostly it has taken a dead broker out of all ISRs by itself. */
     private static boolean isOutdated(AlterPartitions.Partition wanted, MetadataImage image) {
-        int number = wanted.partition.partition();
-        return image.topic(wanted.partition.topic())
-                .filter(topic -> number < topic.partitionCount()
-                        && topic.replicas().get(number).partitionEpoch() > wanted.partitionEpoch)
+        return image.partition(wanted.partition)
+                .filter(now -> now.partitionEpoch() > wanted.partitionEpoch)
                 .isPresent();
     }
 

@@ -51,7 +51,7 @@ final class LinkComparison {
         if (broken.isEmpty()) {
             return Set.of();
         }
-        Map<Integer, Long> led = partitions()
+        Map<Integer, Long> led = image.partitions()
                 .filter(partition -> partition.replicas().size() > 1)
                 .collect(Collectors.groupingBy(PartitionImage::leader, Collectors.counting()));
         return covers(broken, Set.of())
@@ -155,7 +155,7 @@ final class LinkComparison {
 
     /** Whether a partition has no leader or cannot commit, and this broker has a replica that is not in sync. */
     boolean waitsFor(int id) {
-        return partitions()
+        return image.partitions()
                 .anyMatch(partition -> partition.leader() == PartitionImage.NO_LEADER
                         ? partition.replicas().contains(id)
                         : isLeftBehind(partition, id));
@@ -163,7 +163,7 @@ final class LinkComparison {
 
     /** The leaders that cannot commit since their followers, such as this broker, have left the ISR. */
     Set<Integer> leadersWaitingFor(int id) {
-        return partitions()
+        return image.partitions()
                 .filter(partition -> isLeftBehind(partition, id))
                 .map(PartitionImage::leader)
                 .collect(Collectors.toSet());
@@ -178,16 +178,11 @@ final class LinkComparison {
 
     /** The other brokers that could take over a partition for which this one is in sync. */
     Set<Integer> successorsOf(int id) {
-        return partitions()
+        return image.partitions()
                 .filter(partition -> partition.isr().contains(id))
                 .flatMap(partition -> Stream.concat(partition.isr().stream(), partition.elr().stream()))
-                .filter(other -> other != id && isActive(other))
+                .filter(other -> other != id && image.isActive(other))
                 .collect(Collectors.toSet());
-    }
-
-    private boolean isActive(int id) {
-        BrokerImage node = image.brokers().get(id);
-        return node != null && node.state() == BrokerImage.State.ACTIVE;
     }
 
     /**
@@ -196,21 +191,13 @@ final class LinkComparison {
      * @param known empty on a node that is no voter. Then all nodes count that could be one
      */
     boolean isWithoutController(Set<Integer> known) {
-        Collection<Integer> voters = known.isEmpty()
-                ? image.brokers().values().stream()
-                        .filter(node -> node.role().mayVote())
-                        .map(BrokerImage::id)
-                        .toList()
-                : known;
+        Collection<Integer> voters =
+                known.isEmpty() ? image.brokerIds(node -> node.role().mayVote()) : known;
         return 2 * voters.stream().filter(this::mayHaveController).count() <= voters.size();
     }
 
     /** False only for a node that is known to have no controller either. */
     boolean mayHaveController(int id) {
         return !reports.containsKey(id) || reports.get(id).controller != LinkReports.NO_CONTROLLER;
-    }
-
-    private Stream<PartitionImage> partitions() {
-        return image.topics().values().stream().flatMap(topic -> topic.replicas().stream());
     }
 }

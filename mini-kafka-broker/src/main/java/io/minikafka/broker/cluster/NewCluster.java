@@ -79,9 +79,8 @@ final class NewCluster {
     }
 
     private boolean hasCopies(TopicImage topic) {
-        int controllers = (int) image.get().brokers().values().stream()
-                .filter(node -> !node.role().hasPartitions())
-                .count();
+        int controllers =
+                image.get().brokerIds(node -> !node.role().hasPartitions()).size();
         int wanted =
                 Math.min(brokers - controllers, topic.replicationFactor() < 0 ? COPIES : topic.replicationFactor());
         return topic.replicas().stream().allMatch(partition -> partition.isr().size() >= wanted);

@@ -43,9 +43,8 @@ final class NextHeartbeats {
     void heard(int id) {
         for (Wait wait : List.copyOf(waits)) {
             wait.heard().add(id);
-            if (image.get().brokers().values().stream()
-                    .filter(broker -> broker.state() == BrokerImage.State.ACTIVE)
-                    .allMatch(broker -> wait.heard().contains(broker.id()))) {
+            List<Integer> active = image.get().brokerIds(broker -> broker.state() == BrokerImage.State.ACTIVE);
+            if (wait.heard().containsAll(active)) {
                 end(wait);
             }
         }

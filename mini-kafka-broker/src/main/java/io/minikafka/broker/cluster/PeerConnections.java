@@ -50,9 +50,6 @@ final class PeerConnections {
     }
 
     private static long led(int id, MetadataImage image) {
-        return image.topics().values().stream()
-                .flatMap(topic -> topic.replicas().stream())
-                .filter(partition -> partition.leader() == id)
-                .count();
+        return image.partitions().filter(partition -> partition.leader() == id).count();
     }
 }

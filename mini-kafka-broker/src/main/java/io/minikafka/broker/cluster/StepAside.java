@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -124,9 +123,8 @@ final class StepAside {
 
     private void compareSyncs(Map<Integer, Long> othersMs) {
         boolean wasSlow = slowSyncs.own().isPresent();
-        long nowMs = TimeUnit.NANOSECONDS.toMillis(context.clock().nanos());
         slowSyncs.compare(
-                context.disk().syncMs(), othersMs, metadata.newest().brokers().values(), nowMs);
+                context.disk().syncMs(), othersMs, metadata.newest().brokers().values(), context.nowMs());
         slowSyncs.own().ifPresent(disks::reported);
         if (wasSlow && slowSyncs.own().isEmpty()) {
             LOG.info("The disk is no longer far slower than those of the other brokers");
@@ -170,8 +168,7 @@ final class StepAside {
     }
 
     private boolean hasHandedOver(MetadataImage image) {
-        return image.topics().values().stream()
-                .flatMap(topic -> topic.replicas().stream())
+        return image.partitions()
                 .noneMatch(partition -> partition.leader() == context.brokerId()
                         && partition.isr().size() > 1);
     }

@@ -32,8 +32,7 @@ final class Voters {
      * @param known empty if the broker that is asked is no voter
      */
     static int missing(MetadataImage image, Set<Integer> known) {
-        int brokers = (int)
-                image.brokers().values().stream().filter(Voters::isCandidate).count();
+        int brokers = image.brokerIds(Voters::isCandidate).size();
         boolean hasRoles = image.brokers().values().stream()
                 .anyMatch(broker -> !broker.role().mayVote());
         return known.isEmpty() && (brokers > MOST || hasRoles) ? 0 : Math.max(0, count(brokers) - known.size());

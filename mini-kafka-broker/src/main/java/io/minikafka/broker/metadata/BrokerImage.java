@@ -1,5 +1,7 @@
 package io.minikafka.broker.metadata;
 
+import java.util.function.Predicate;
+import java.util.Collection;
 import io.minikafka.common.api.Endpoint;
 import io.minikafka.common.api.NodeRole;
 import java.net.InetSocketAddress;
@@ -54,6 +56,11 @@ public record BrokerImage(
         ACTIVE,
         /** Stops soon: its leaderships move away. */
         STOPPING
+    }
+
+    /** The ids of the nodes to which {@code wanted} applies, in their order. */
+    public static List<Integer> idsOf(Collection<BrokerImage> nodes, Predicate<BrokerImage> wanted) {
+        return nodes.stream().filter(wanted).map(BrokerImage::id).toList();
     }
 
     /** Not resolved, because a name may move. */

@@ -38,10 +38,7 @@ public final class MetadataFormat {
 
     /** Throws {@link ErrorCode#UNSUPPORTED_VERSION} unless all brokers know the format. */
     public static void requireAll(Map<Integer, BrokerImage> brokers, int format) {
-        List<Integer> older = brokers.values().stream()
-                .filter(broker -> broker.format() < format)
-                .map(BrokerImage::id)
-                .toList();
+        List<Integer> older = BrokerImage.idsOf(brokers.values(), broker -> broker.format() < format);
         if (!older.isEmpty()) {
             throw BrokerException.ofElement(
                     ErrorCode.UNSUPPORTED_VERSION,

@@ -1,6 +1,7 @@
 package io.minikafka.broker.metadata;
 
 import io.minikafka.broker.security.SecurityImage;
+import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.Collections;
@@ -9,6 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * All metadata at one moment. Immutable. Topics and mirrors are sorted by name, brokers by id.
@@ -62,8 +65,28 @@ public record MetadataImage(
         this(0, topics, Map.of(), nextProducerId, SecurityImage.EMPTY);
     }
 
+    public List<Integer> brokerIds(Predicate<BrokerImage> wanted) {
+        return BrokerImage.idsOf(brokers.values(), wanted);
+    }
+
+    public boolean isActive(int broker) {
+        BrokerImage found = brokers.get(broker);
+        return found != null && found.state() == BrokerImage.State.ACTIVE;
+    }
+
     public Optional<TopicImage> topic(String name) {
         return Optional.ofNullable(topics.get(name));
+    }
+
+    public Optional<PartitionImage> partition(TopicPartition id) {
+        TopicImage topic = topics.get(id.topic());
+        boolean exists = topic != null && id.partition() >= 0 && id.partition() < topic.partitionCount();
+        return exists ? Optional.of(topic.replicas().get(id.partition())) : Optional.empty();
+    }
+
+    /** Those of all topics. */
+    public Stream<PartitionImage> partitions() {
+        return topics.values().stream().flatMap(topic -> topic.replicas().stream());
     }
 
     /**
@@ -107,6 +130,15 @@ public record MetadataImage(
                 .filter(topic -> topic.mirror().isPresent()
                         && topic.mirror().get().mirror().equals(mirror))
                 .toList();
+    }
+
+    /** Returns this metadata for another cluster, or without nodes for a single broker. */
+    public MetadataImage movedTo(Map<Integer, BrokerImage> nodes, long newVersion, Map<String, TopicImage> placed) {
+        return changed(copy -> {
+            copy.version = newVersion;
+            copy.topics = placed;
+            copy.brokers = nodes;
+        });
     }
 
     public MetadataImage withNextProducerId(long next) {
@@ -182,9 +214,9 @@ public record MetadataImage(
         Copy copy = new Copy();
         change.accept(copy);
         return new MetadataImage(
-                version,
+                copy.version,
                 copy.topics,
-                brokers,
+                copy.brokers,
                 copy.nextProducerId,
                 copy.security,
                 copy.brokerConfigs,
@@ -194,9 +226,11 @@ public record MetadataImage(
                 copy.mayHaveStreamsGroups);
     }
 
-    /** The parts that a command can replace. */
+    /** The parts, so that some can be replaced. */
     private final class Copy {
+        long version = version();
         Map<String, TopicImage> topics = topics();
+        Map<Integer, BrokerImage> brokers = brokers();
         long nextProducerId = nextProducerId();
         SecurityImage security = security();
         BrokerConfigs brokerConfigs = brokerConfigs();

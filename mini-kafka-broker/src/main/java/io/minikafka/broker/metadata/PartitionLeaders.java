@@ -29,16 +29,14 @@ public record PartitionLeaders(int brokerId, MetadataStore metadata) {
 
     /** The broker id of the leader. Empty if there is none, or no such partition. */
     public OptionalInt of(TopicPartition partition) {
-        MetadataImage image = metadata.image();
-        Optional<TopicImage> topic = image.topic(partition.topic())
-                .filter(found -> partition.partition() >= 0 && partition.partition() < found.partitionCount());
-        if (topic.isEmpty()) {
+        Optional<PartitionImage> found = metadata.image().partition(partition);
+        if (found.isEmpty()) {
             return OptionalInt.empty();
         }
         if (!metadata.isCluster()) {
             return OptionalInt.of(brokerId);
         }
-        int leader = topic.get().replicas().get(partition.partition()).leader();
+        int leader = found.get().leader();
         return leader == PartitionImage.NO_LEADER ? OptionalInt.empty() : OptionalInt.of(leader);
     }
 
@@ -50,9 +48,8 @@ public record PartitionLeaders(int brokerId, MetadataStore metadata) {
     /** The current leader epoch of a partition in a cluster; -1 if there is no such partition. */
     public int leaderEpoch(TopicPartition partition) {
         return metadata.image()
-                .topic(partition.topic())
-                .filter(topic -> partition.partition() < topic.partitionCount())
-                .map(topic -> topic.replicas().get(partition.partition()).leaderEpoch())
+                .partition(partition)
+                .map(PartitionImage::leaderEpoch)
                 .orElse(-1);
     }
 

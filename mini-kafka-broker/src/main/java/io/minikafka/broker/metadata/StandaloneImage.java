@@ -84,16 +84,6 @@ public final class StandaloneImage {
             int replicationFactor = Math.max(1, topic.replicationFactor()); // 1 follows the next cluster
             topics.put(topic.name(), topic.withReplicas(partitions).withReplicationFactor(replicationFactor));
         }
-        return new MetadataImage(
-                0,
-                topics,
-                Map.of(),
-                image.nextProducerId(),
-                image.security(),
-                image.brokerConfigs(),
-                image.groupConfigs(),
-                image.mirrors(),
-                image.format(),
-                image.mayHaveStreamsGroups());
+        return image.movedTo(Map.of(), 0, topics);
     }
 }

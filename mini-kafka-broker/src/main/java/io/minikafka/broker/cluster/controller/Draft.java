@@ -21,7 +21,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
@@ -29,6 +28,7 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The image as it will be after the decisions made so far, and the changes that lead there. */
@@ -79,6 +79,10 @@ final class Draft {
 
     Map<Integer, BrokerImage> brokers() {
         return brokers;
+    }
+
+    List<Integer> brokerIds(Predicate<BrokerImage> wanted) {
+        return BrokerImage.idsOf(brokers.values(), wanted);
     }
 
     boolean isActive(int broker) {
@@ -145,7 +149,8 @@ final class Draft {
 
     /** The image with the changes so far, except those of partitions. */
     MetadataImage image() {
-        return new MetadataImage(first.version(),
+        return new MetadataImage(
+                first.version(),
                 topics,
                 brokers,
                 nextProducerId,
@@ -276,7 +281,9 @@ final class Draft {
 
     private MetadataChange topicChange(String name) {
         TopicImage topic = topics.get(name);
-        return topic == null ? new MetadataChange.RemoveTopic(name) : new MetadataChange.PutTopic(withPartitions(topic));
+        return topic == null
+                ? new MetadataChange.RemoveTopic(name)
+                : new MetadataChange.PutTopic(withPartitions(topic));
     }
 
     private Stream<MetadataChange> partitionChanges() {
@@ -335,7 +342,8 @@ final class Draft {
 
     /** Whether partitions may be changed because of what has changed about this broker. */
     private boolean comesFirst(int broker) {
-        return isActive(broker) || (brokers.containsKey(broker) && !first.brokers().containsKey(broker));
+        return isActive(broker)
+                || (brokers.containsKey(broker) && !first.brokers().containsKey(broker));
     }
 
     private TopicImage withPartitions(TopicImage topic) {

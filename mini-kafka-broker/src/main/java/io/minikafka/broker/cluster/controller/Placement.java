@@ -45,10 +45,7 @@ final class Placement {
             return topic;
         }
         List<Integer> active = leastUsedFirst(draft);
-        List<Integer> staying = draft.brokers().values().stream()
-                .filter(Placement::takesReplicas)
-                .map(BrokerImage::id)
-                .toList();
+        List<Integer> staying = draft.brokerIds(Placement::takesReplicas);
         int wanted = replicas(topic, active.size());
         if (wanted > staying.size() || active.isEmpty()) {
             throw new BrokerException(
@@ -114,25 +111,17 @@ final class Placement {
 
     /** How many brokers accept replicas, running or not. */
     static int staying(Draft draft) {
-        return (int) draft.brokers().values().stream()
-                .filter(Placement::takesReplicas)
-                .count();
+        return draft.brokerIds(Placement::takesReplicas).size();
     }
 
     /** All nodes but those that are only controllers. */
     static List<Integer> brokers(Draft draft) {
-        return draft.brokers().values().stream()
-                .filter(broker -> broker.role().hasPartitions())
-                .map(BrokerImage::id)
-                .toList();
+        return draft.brokerIds(broker -> broker.role().hasPartitions());
     }
 
     /** Brokers that may get replicas. */
     static List<Integer> hosts(Draft draft) {
-        return draft.brokers().values().stream()
-                .filter(broker -> draft.isActive(broker.id()) && takesReplicas(broker))
-                .map(BrokerImage::id)
-                .toList();
+        return draft.brokerIds(broker -> draft.isActive(broker.id()) && takesReplicas(broker));
     }
 
     /** How many replicas each broker has. */

@@ -122,10 +122,12 @@ final class Reassignments {
      */
     private static void adaptReplicas(Draft draft) {
         int brokers = Placement.staying(draft);
-        List<Integer> leaving = leaving(draft);
-        List<TopicPartition> unfit = draft.partitions((id, partition) -> !Collections.disjoint(
-                        partition.target(), leaving)
-                || (!partition.isMoving() && partition.replicas().size() < wanted(id, partition, brokers, draft)));
+        List<Integer> leaving = draft.brokerIds(BrokerImage::leaving);
+        List<TopicPartition> unfit =
+                draft.partitions((id, partition) -> !Collections.disjoint(partition.target(), leaving)
+                        || (!partition.isMoving()
+                                && partition.replicas().size()
+                                        < ReplicationFactors.wantedReplicas(id, partition, brokers, draft)));
         if (unfit.isEmpty()) {
             return;
         }
@@ -140,7 +142,7 @@ final class Reassignments {
                 return;
             }
             PartitionImage partition = draft.partition(id);
-            int wanted = wanted(id, partition, brokers, draft);
+            int wanted = ReplicationFactors.wantedReplicas(id, partition, brokers, draft);
             List<Integer> staying = partition.replicas().stream() // the target, and then the old replicas
                     .filter(replica -> !leaving.contains(replica))
                     .limit(wanted)
@@ -156,25 +158,14 @@ final class Reassignments {
         }
     }
 
-    private static int wanted(TopicPartition id, PartitionImage partition, int brokers, Draft draft) {
-        return ReplicationFactors.wantedReplicas(draft.topics().get(id.topic()), partition, brokers);
-    }
-
     /** Moves to a broker that is down must not hold up the others. */
     private static boolean isCopying(PartitionImage partition, List<Integer> hosts) {
         return partition.isMoving() && hosts.stream().anyMatch(partition::isMovingTo);
     }
 
-    private static List<Integer> leaving(Draft draft) {
-        return draft.brokers().values().stream()
-                .filter(BrokerImage::leaving)
-                .map(BrokerImage::id)
-                .toList();
-    }
-
     /** A removed broker ends its process, so a voter stays while it runs, or while the others may need its vote. */
     private static void removeEmptyBrokers(Set<Integer> voters, Draft draft) {
-        List<Integer> leaving = leaving(draft);
+        List<Integer> leaving = draft.brokerIds(BrokerImage::leaving);
         long reliable = voters.stream()
                 .filter(id -> draft.isActive(id) && !leaving.contains(id))
                 .count();

@@ -148,7 +148,7 @@ public final class Removal {
     }
 
     private int wanted(TopicPartition id) {
-        return ReplicationFactors.wantedReplicas(draft.topics().get(id.topic()), draft.partition(id), hosts.size());
+        return ReplicationFactors.wantedReplicas(id, draft.partition(id), hosts.size(), draft);
     }
 
     private List<Integer> kept(PartitionImage partition) {
@@ -156,10 +156,7 @@ public final class Removal {
     }
 
     private List<Integer> staying(Predicate<NodeRole> role) {
-        return draft.brokers().values().stream()
-                .filter(other -> other.id() != broker.id() && !other.leaving() && role.test(other.role()))
-                .map(BrokerImage::id)
-                .toList();
+        return draft.brokerIds(other -> other.id() != broker.id() && !other.leaving() && role.test(other.role()));
     }
 
     private List<Integer> down(List<Integer> brokers) {

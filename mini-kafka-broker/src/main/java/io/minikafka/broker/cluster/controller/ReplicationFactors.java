@@ -14,16 +14,15 @@ final class ReplicationFactors {
     private ReplicationFactors() {}
 
     /** @param brokers how many brokers accept replicas */
-    static int wantedReplicas(TopicImage topic, PartitionImage partition, int brokers) {
+    static int wantedReplicas(TopicPartition id, PartitionImage partition, int brokers, Draft draft) {
         return Math.min(
                 brokers,
-                Math.max(partition.factor(factor(topic)), partition.target().size()));
+                Math.max(partition.factor(factor(id, draft)), partition.target().size()));
     }
 
     /** Records an administrator's choice. A partition that is on all brokers has not been given fewer replicas by choice. */
     static void choose(TopicPartition id, int replicas, Draft draft) {
-        int least =
-                replicas < Placement.staying(draft) ? 1 : factor(draft.topics().get(id.topic()));
+        int least = replicas < Placement.staying(draft) ? 1 : factor(id, draft);
         draft.change(id, change -> change.setOwnFactor(Math.max(least, replicas)));
     }
 
@@ -31,7 +30,7 @@ final class ReplicationFactors {
     static void remember(TopicPartition id, Draft draft) {
         PartitionImage partition = draft.partition(id);
         int replicas = partition.target().size();
-        if (replicas > partition.factor(factor(draft.topics().get(id.topic())))) {
+        if (replicas > partition.factor(factor(id, draft))) {
             draft.change(id, change -> change.setOwnFactor(replicas));
         }
     }
@@ -40,7 +39,7 @@ final class ReplicationFactors {
     static void merge(TopicPartition id, Draft draft) {
         TopicImage topic = draft.topics().get(id.topic());
         int own = draft.partition(id).ownFactor();
-        if (own == factor(topic)) {
+        if (own == factor(id, draft)) {
             followTopic(id, draft);
         } else if (own != PartitionImage.AS_TOPIC && allRestWith(own, topic, draft)) {
             draft.put(topic.withReplicationFactor(own));
@@ -59,7 +58,7 @@ final class ReplicationFactors {
         draft.change(id, change -> change.setOwnFactor(PartitionImage.AS_TOPIC));
     }
 
-    private static int factor(TopicImage topic) {
-        return Placement.replicas(topic, Integer.MAX_VALUE);
+    private static int factor(TopicPartition id, Draft draft) {
+        return Placement.replicas(draft.topics().get(id.topic()), Integer.MAX_VALUE);
     }
 }

@@ -58,9 +58,7 @@ public final class StopCheck {
                     + " do not follow the metadata log");
             return;
         }
-        long candidates = draft.brokers().values().stream()
-                .filter(node -> node.role().mayVote())
-                .count();
+        int candidates = draft.brokerIds(node -> node.role().mayVote()).size();
         if (voters.size() == 1 && candidates <= 2) {
             unavoidable.add("the cluster would have no controller, because broker " + broker + " is its only voter");
         } else {

@@ -187,11 +187,10 @@ public final class NewCopies {
     }
 
     private Optional<PartitionImage> image(Partition replica) {
-        return Optional.ofNullable(context.others()
-                        .metadata()
-                        .image()
-                        .topics()
-                        .get(replica.id().topic()))
+        return context.others()
+                .metadata()
+                .image()
+                .topic(replica.id().topic())
                 .filter(topic -> topic.topicId().equals(replica.topicId()))
                 .map(topic -> topic.replicas().get(replica.id().partition()));
     }

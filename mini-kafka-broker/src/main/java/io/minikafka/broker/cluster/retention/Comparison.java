@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Compares the reports of the nodes at one moment. The clocks of all nodes count, and the settings of those with partitions. Immutable. */
@@ -39,8 +38,8 @@ final class Comparison {
             long nowNanos) {
         this.self = self;
         this.nowNanos = nowNanos;
-        this.brokers = idsOf(nodes, node -> node.role().hasPartitions());
-        List<Integer> members = idsOf(nodes, node -> true);
+        this.brokers = BrokerImage.idsOf(nodes, node -> node.role().hasPartitions());
+        List<Integer> members = BrokerImage.idsOf(nodes, node -> true);
         List<NodeReport> known = reports.stream()
                 .filter(report -> report.id() == self || members.contains(report.id()))
                 .toList();
@@ -49,10 +48,6 @@ final class Comparison {
                 .toList();
         this.counted = areEnough(recent) ? recent : known;
         ofBrokers(counted).forEach(report -> settings.put(report.id(), report.settingsWith(dynamic)));
-    }
-
-    static List<Integer> idsOf(Collection<BrokerImage> nodes, Predicate<BrokerImage> wanted) {
-        return nodes.stream().filter(wanted).map(BrokerImage::id).toList();
     }
 
     /** Whether this broker lacks the report of a second one, which would show that its own values are wrong. */

@@ -66,10 +66,9 @@ public final class ReportExchange {
             return;
         }
         MetadataImage image = metadata.get();
-        CompletableFuture<?>[] answers =
-                Comparison.idsOf(image.brokers().values(), node -> node.id() != self.id).stream()
-                        .map(id -> ask(id).thenRun(() -> endFirstEarly(image)))
-                        .toArray(CompletableFuture<?>[]::new);
+        CompletableFuture<?>[] answers = image.brokerIds(node -> node.id() != self.id).stream()
+                .map(id -> ask(id).thenRun(() -> endFirstEarly(image)))
+                .toArray(CompletableFuture<?>[]::new);
         round = CompletableFuture.allOf(answers).thenRun(() -> endRound(image)).whenComplete((done, failure) -> {
             if (failure != null) {
                 LOG.error("The settings and clocks of the brokers could not be compared", failure);
