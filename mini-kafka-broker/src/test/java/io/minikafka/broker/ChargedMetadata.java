@@ -183,7 +183,7 @@ public final class ChargedMetadata {
     private static Charged security(SecurityImage image) {
         record Secured(MetadataImage metadata, AclAuthorizer authorizer) {}
         AclAuthorizer authorizer = new AclAuthorizer(Set.of(), false, null);
-        authorizer.update(image);
+        authorizer.update(image, Map.of());
         return Charged.heldBy(
                 new Secured(new MetadataImage(0, Map.of(), Map.of(), 0, image), authorizer),
                 COUNT,

@@ -50,7 +50,6 @@ public record BrokerConfig(
         NetworkConfig network,
         TlsConfig tls,
         SecurityConfig security,
-        AdvertisedAddress advertised,
         Listeners listeners,
         HttpConfig http,
         boolean autoCreateTopics,
@@ -339,7 +338,7 @@ public record BrokerConfig(
         if (cluster.isPresent() && listeners.needsClusterKey()) {
             ClusterKeys.requireKey(tls, security);
         }
-        Optional<BucketConfig> bucket = BucketKeys.of(s, properties.keySet(), dataDir);
+        Optional<BucketConfig> bucket = BucketKeys.of(s, properties.keySet(), Optional.of(dataDir));
         TieringSupport tiering = tiering(s, properties, bucket);
         tiering.checkDefaults(topicDefaults);
         return new BrokerConfig(
@@ -348,7 +347,6 @@ public record BrokerConfig(
                 network(s, listeners),
                 tls,
                 security,
-                listeners.first().advertised(),
                 listeners,
                 HttpKeys.of(s, listeners.httpHosts(), security),
                 s.get(AUTO_CREATE),

@@ -86,10 +86,6 @@ final class BucketKeys {
     private BucketKeys() {}
 
     /** @param given the names of the settings that the user has given */
-    static Optional<BucketConfig> of(Settings s, Set<String> given, Path dataDir) {
-        return of(s, given, Optional.of(dataDir));
-    }
-
     static Optional<BucketConfig> of(Settings s, Set<String> given, Optional<Path> dataDir) {
         String url = s.get(URL).strip();
         if (url.isEmpty()) {

@@ -85,7 +85,8 @@ final class ListenerLogins {
                 Map.copyOf(plainUsers),
                 Map.copyOf(scramUsers),
                 maxReauthMs(own, maxReauthMs),
-                provider);
+                provider,
+                Optional.empty());
     }
 
     /** The setting for a mechanism overrides that of the listener. */

@@ -1,12 +1,12 @@
 package io.minikafka.broker.metadata;
 
-import java.util.function.Predicate;
-import java.util.Collection;
 import io.minikafka.common.api.Endpoint;
 import io.minikafka.common.api.NodeRole;
 import java.net.InetSocketAddress;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * A broker of the cluster.
@@ -31,23 +31,9 @@ public record BrokerImage(
         boolean leaving,
         List<Endpoint> endpoints,
         NodeRole role) {
-    /** A broker with one address for brokers and clients. */
-    public BrokerImage(
-            int id,
-            String folderId,
-            long epoch,
-            String host,
-            int port,
-            String rack,
-            int format,
-            State state,
-            boolean leaving) {
-        this(id, folderId, epoch, host, port, rack, format, state, leaving, List.of(), NodeRole.COMBINED);
-    }
-
-    /** A broker of this version that does not say where it is. */
+    /** A broker of this version with one address for brokers and clients, which does not say where it is. */
     public BrokerImage(int id, String folderId, long epoch, String host, int port, State state, boolean leaving) {
-        this(id, folderId, epoch, host, port, "", MetadataFormat.NEWEST, state, leaving);
+        this(id, folderId, epoch, host, port, "", MetadataFormat.NEWEST, state, leaving, List.of(), NodeRole.COMBINED);
     }
 
     public enum State {

@@ -34,13 +34,13 @@ public record PartitionImage(
     public static final int AS_TOPIC = 0;
 
     /** The partition of a broker without a cluster. Nothing is stored about it, and its leader epoch is 0. */
-    static final PartitionImage WITHOUT_CLUSTER =
-            new PartitionImage(List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), NO_LEADER, 0, 0, -1);
+    static final PartitionImage WITHOUT_CLUSTER = new PartitionImage(
+            List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), NO_LEADER, 0, 0, -1, AS_TOPIC);
 
     /** A new partition: all {@code replicas} are in sync, and the first one leads. */
     public static PartitionImage create(List<Integer> replicas) {
         return new PartitionImage(
-                replicas, List.of(), List.of(), replicas, List.of(), List.of(), replicas.get(0), 0, 0, -1);
+                replicas, List.of(), List.of(), replicas, List.of(), List.of(), replicas.get(0), 0, 0, -1, AS_TOPIC);
     }
 
     /** The same in another leader epoch. */
@@ -102,21 +102,6 @@ public record PartitionImage(
     /** Whether the broker is a new replica that has not caught up yet. */
     public boolean isMovingTo(int broker) {
         return adding.contains(broker) && !isr.contains(broker);
-    }
-
-    /** A partition with the replication factor of its topic. */
-    public PartitionImage(
-            List<Integer> replicas,
-            List<Integer> adding,
-            List<Integer> removing,
-            List<Integer> isr,
-            List<Integer> elr,
-            List<Integer> lastIsr,
-            int leader,
-            int leaderEpoch,
-            int partitionEpoch,
-            int lossyEpoch) {
-        this(replicas, adding, removing, isr, elr, lastIsr, leader, leaderEpoch, partitionEpoch, lossyEpoch, AS_TOPIC);
     }
 
     public PartitionImage {

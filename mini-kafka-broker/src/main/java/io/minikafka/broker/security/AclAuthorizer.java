@@ -41,12 +41,7 @@ public final class AclAuthorizer implements Authorizer {
         this.audit = audit;
     }
 
-    /** From now on, these are the ACLs and the administrators. */
-    public void update(SecurityImage image) {
-        update(image, permissions.sources);
-    }
-
-    /** Also replaces the {@link #deadLetterSources} of all topics. */
+    /** From now on, these are the ACLs, the administrators, and the {@link #deadLetterSources} of all topics. */
     public void update(SecurityImage image, Map<String, Set<String>> sources) {
         Permissions before = permissions;
         Set<String> admins = image.users().values().stream()

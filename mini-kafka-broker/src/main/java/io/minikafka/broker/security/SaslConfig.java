@@ -34,18 +34,7 @@ public record SaslConfig(
                     + " names only OAUTHBEARER; send one with the header Authorization: Bearer";
 
     public static final SaslConfig DEFAULT =
-            new SaslConfig("", List.of(), Map.of(), Map.of(), Map.of(), Optional.empty());
-
-    /** Without single sign-on. */
-    public SaslConfig(
-            String listener,
-            List<String> mechanisms,
-            Map<String, Secret> plainUsers,
-            Map<String, Map<ScramMechanism, ScramCredential>> scramUsers,
-            Map<String, Long> maxReauthMs,
-            Optional<JwtConfig> provider) {
-        this(listener, mechanisms, plainUsers, scramUsers, maxReauthMs, provider, Optional.empty());
-    }
+            new SaslConfig("", List.of(), Map.of(), Map.of(), Map.of(), Optional.empty(), Optional.empty());
 
     public SaslConfig withSignOn(OidcConfig config) {
         return new SaslConfig(listener, mechanisms, plainUsers, scramUsers, maxReauthMs, provider, Optional.of(config));

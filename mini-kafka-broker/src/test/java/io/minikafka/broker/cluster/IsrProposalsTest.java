@@ -39,8 +39,18 @@ final class IsrProposalsTest {
 
     private static MetadataImage image(int partitionEpoch) {
         List<Integer> none = List.of();
-        PartitionImage partition =
-                new PartitionImage(List.of(1, 2), none, none, List.of(1, 2), none, none, 1, 0, partitionEpoch, -1);
+        PartitionImage partition = new PartitionImage(
+                List.of(1, 2),
+                none,
+                none,
+                List.of(1, 2),
+                none,
+                none,
+                1,
+                0,
+                partitionEpoch,
+                -1,
+                PartitionImage.AS_TOPIC);
         return new MetadataImage(
                 Map.of("orders", new TopicImage("orders", "id", Collections.nCopies(2_000, partition), 2, Map.of(), 0)),
                 0);

@@ -3,6 +3,7 @@ package io.minikafka.broker.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.metadata.BrokerImage;
+import io.minikafka.common.api.NodeRole;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -13,7 +14,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Broker 1 of three compares its fsyncs. */
 final class SlowSyncsTest {
     private static final List<BrokerImage> BROKERS = Stream.of(1, 2, 3)
-            .map(id -> new BrokerImage(id, "folder", 1, "host", 1, "", 1, BrokerImage.State.ACTIVE, false))
+            .map(id -> new BrokerImage(
+                    id, "folder", 1, "host", 1, "", 1, BrokerImage.State.ACTIVE, false, List.of(), NodeRole.COMBINED))
             .toList();
 
     private static final long LASTING_MS = 15_000;

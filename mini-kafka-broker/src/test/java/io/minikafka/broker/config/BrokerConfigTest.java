@@ -359,7 +359,7 @@ final class BrokerConfigTest {
         assertThat(config.security().adminPassword().orElseThrow().value()).isEqualTo("secret");
         assertThat((config + " " + BrokerConfig.of(withLogins)).replace("console.oidc.client.secret", "a name"))
                 .doesNotContain("secret");
-        assertThat(config.advertised()).isEqualTo(new AdvertisedAddress("broker.example", 37));
+        assertThat(config.listeners().first().advertised()).isEqualTo(new AdvertisedAddress("broker.example", 37));
         assertThat(config.http().toString())
                 .isEqualTo("HttpConfig[maxHeaderBytes=300, maxBodyBytes=1025, requestTimeout=PT0.034S, maxStreams=35, "
                         + "heartbeat=PT0.036S, allowedHosts=[[::1], broker.example, a.example, b.example]]");

@@ -371,8 +371,8 @@ final class OtherImagesTest {
 
         assertThat(options.config().cluster()).isEmpty();
         assertThat(options.config().network().port()).isEqualTo(9094);
-        assertThat(options.config().advertised().host() + ":"
-                        + options.config().advertised().port())
+        assertThat(options.config().listeners().first().advertised().host() + ":"
+                        + options.config().listeners().first().advertised().port())
                 .isEqualTo("kafka:29092");
         assertThat(options.warnings()).singleElement().asString().contains("this broker runs alone");
         assertThat(config("KAFKA_PORT=9094").network().port()).isEqualTo(9092);

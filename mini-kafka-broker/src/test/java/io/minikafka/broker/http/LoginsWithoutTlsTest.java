@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
 
 final class LoginsWithoutTlsTest {
     private static SaslConfig listenerWith(String... mechanisms) {
-        return new SaslConfig("OUT", List.of(mechanisms), Map.of(), Map.of(), Map.of(), Optional.empty());
+        return new SaslConfig(
+                "OUT", List.of(mechanisms), Map.of(), Map.of(), Map.of(), Optional.empty(), Optional.empty());
     }
 
     @Test

@@ -20,6 +20,7 @@ import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.AclPermission;
 import io.minikafka.common.acl.PatternType;
 import io.minikafka.common.acl.ResourceType;
+import io.minikafka.common.api.NodeRole;
 import io.minikafka.common.mirror.MirrorState;
 import io.minikafka.common.sasl.ScramMechanism;
 import java.util.Comparator;
@@ -293,7 +294,9 @@ final class RandomMetadata {
                 text(),
                 1 + random.nextInt(3),
                 states[random.nextInt(states.length)],
-                random.nextBoolean());
+                random.nextBoolean(),
+                List.of(),
+                NodeRole.COMBINED);
     }
 
     private <T> Stream<T> some(Supplier<T> element) {

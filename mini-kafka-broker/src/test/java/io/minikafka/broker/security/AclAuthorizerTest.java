@@ -23,26 +23,26 @@ final class AclAuthorizerTest {
 
     @Test
     void saysWhichRuleDecides() {
-        authorizer.update(image(Set.of(READ_ORDERS), admin("eve")));
+        authorizer.update(image(Set.of(READ_ORDERS), admin("eve")), Map.of());
         assertThat(ask("User:ann").acl).contains(READ_ORDERS);
         assertThat(ask("User:bob").reason).isEqualTo("no ACL allows it");
         assertThat(ask("User:eve").reason).isEqualTo("User:eve is an administrator");
         assertThat(ask("User:root").reason).isEqualTo("User:root is one of the super.users");
 
-        authorizer.update(image(Set.of(READ_ORDERS, NO_ORDERS), admin("eve")));
+        authorizer.update(image(Set.of(READ_ORDERS, NO_ORDERS), admin("eve")), Map.of());
         assertThat(ask("User:ann").acl).contains(NO_ORDERS);
         assertThat(ask("User:ann").allowed).isFalse();
     }
 
     @Test
     void onlyAChangeOfPermissionsRaisesTheVersion() {
-        authorizer.update(image(Set.of(READ_ORDERS), Map.of()));
+        authorizer.update(image(Set.of(READ_ORDERS), Map.of()), Map.of());
         long version = authorizer.version();
 
-        authorizer.update(image(Set.of(READ_ORDERS), Map.of("bob", new UserImage("bob", false, 1, Map.of()))));
+        authorizer.update(image(Set.of(READ_ORDERS), Map.of("bob", new UserImage("bob", false, 1, Map.of()))), Map.of());
         assertThat(authorizer.version()).isEqualTo(version);
 
-        authorizer.update(image(Set.of(READ_ORDERS), admin("bob")));
+        authorizer.update(image(Set.of(READ_ORDERS), admin("bob")), Map.of());
         assertThat(authorizer.version()).isGreaterThan(version);
         assertThat(authorizer.allowsAny("User:bob", "127.0.0.1", AclOperation.WRITE, ResourceType.TOPIC))
                 .isTrue();

@@ -34,7 +34,7 @@ public final class AclFuzz {
             }
         }
         AclAuthorizer authorizer = new AclAuthorizer(Set.of(), false, AUDIT);
-        authorizer.update(new SecurityImage("", Map.of(), Map.of(), acls, Map.of()));
+        authorizer.update(new SecurityImage("", Map.of(), Map.of(), acls, Map.of()), Map.of());
         boolean expected =
                 isAny(acls, AclPermission.ALLOW, operation, name) && !isAny(acls, AclPermission.DENY, operation, name);
         if (authorizer.allows(ANN, HOST, operation, ResourceType.TOPIC, name) != expected

@@ -40,7 +40,7 @@ final class ExposureTest {
             }
             AclAuthorizer authorizer =
                     new AclAuthorizer(Set.of(), random.nextBoolean(), new Audit(Instant::now, System::nanoTime));
-            authorizer.update(new SecurityImage("", Map.of(), Map.of(), acls, Map.of()));
+            authorizer.update(new SecurityImage("", Map.of(), Map.of(), acls, Map.of()), Map.of());
 
             for (int user = 0; user < 20 && !authorizer.exposes("jobs", "dlq.jobs"); user++) {
                 List<String> groups = any(List.of(), List.of("Group:a"), List.of("Group:a", "Group:b"));

@@ -67,7 +67,7 @@ final class GroupsAuthorizerTest {
 
     private AclAuthorizer authorizer(Set<Acl> acls, boolean allowsWithoutAcls) {
         AclAuthorizer authorizer = new AclAuthorizer(Set.of("Group:root"), allowsWithoutAcls, audit);
-        authorizer.update(image(acls));
+        authorizer.update(image(acls), Map.of());
         return authorizer;
     }
 

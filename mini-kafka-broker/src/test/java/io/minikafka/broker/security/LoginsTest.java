@@ -205,6 +205,7 @@ final class LoginsTest {
                 Map.of("ann", new Secret(annsPassword)),
                 Map.of(),
                 Map.of(),
+                Optional.empty(),
                 Optional.empty());
     }
 

@@ -72,7 +72,7 @@ final class RefusedLogins {
                                         "id")),
                         Map.of())
                 .orElseThrow();
-        sasl = new SaslConfig("", List.of(), Map.of(), Map.of(), Map.of(), Optional.of(config));
+        sasl = new SaslConfig("", List.of(), Map.of(), Map.of(), Map.of(), Optional.of(config), Optional.empty());
         logins = new Logins(
                         () -> image,
                         Authorizer.OFF,

@@ -15,7 +15,8 @@ final class BrokerReadinessTest {
     private static final List<Integer> NONE = List.of();
 
     private static PartitionImage partition(List<Integer> adding, List<Integer> isr, int leader) {
-        return new PartitionImage(List.of(1, 2, 3), adding, NONE, isr, NONE, NONE, leader, 0, 0, -1);
+        return new PartitionImage(
+                List.of(1, 2, 3), adding, NONE, isr, NONE, NONE, leader, 0, 0, -1, PartitionImage.AS_TOPIC);
     }
 
     private static List<String> behind(String topic, PartitionImage... partitions) {

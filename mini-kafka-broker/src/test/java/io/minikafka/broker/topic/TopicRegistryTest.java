@@ -135,7 +135,17 @@ final class TopicRegistryTest {
 
     private static MetadataImage ordersInEpoch(int epoch) {
         PartitionImage partition = new PartitionImage(
-                List.of(1, 2), List.of(), List.of(), List.of(1, 2), List.of(), List.of(), 2 - epoch, epoch, epoch, -1);
+                List.of(1, 2),
+                List.of(),
+                List.of(),
+                List.of(1, 2),
+                List.of(),
+                List.of(),
+                2 - epoch,
+                epoch,
+                epoch,
+                -1,
+                PartitionImage.AS_TOPIC);
         TopicImage topic = ORDERS.existing("orders").withReplicas(List.of(partition, partition));
         return new MetadataImage(Map.of("orders", topic), 0);
     }

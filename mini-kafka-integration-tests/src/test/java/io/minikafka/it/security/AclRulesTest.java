@@ -79,7 +79,7 @@ final class AclRulesTest {
                 kafkas.completeInitialLoad();
                 AclAuthorizer ours = new AclAuthorizer(
                         Set.of(SUPER_USER), allowsWithoutAcls, new Audit(Instant::now, System::nanoTime));
-                ours.update(new SecurityImage("", Map.of(), Map.of(), acls, Map.of()));
+                ours.update(new SecurityImage("", Map.of(), Map.of(), acls, Map.of()), Map.of());
 
                 String state = seed + ", allowed without ACLs: " + allowsWithoutAcls + ", " + acls;
                 for (int i = 0; i < QUESTIONS; i++) {

@@ -14,6 +14,7 @@ import io.minikafka.common.acl.ResourceType;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -46,7 +47,7 @@ public class PermissionBenchmark {
             acls.add(readableByAnn(ResourceType.GROUP, "orders-" + i));
         }
         AclAuthorizer authorizer = new AclAuthorizer(Set.of(), false, new Audit(Instant::now, System::nanoTime));
-        authorizer.update(new SecurityChange.PutAcls(acls).applyTo(SecurityImage.EMPTY));
+        authorizer.update(new SecurityChange.PutAcls(acls).applyTo(SecurityImage.EMPTY), Map.of());
         ann = new Access("User:ann", "10.0.0.7", authorizer);
     }
 

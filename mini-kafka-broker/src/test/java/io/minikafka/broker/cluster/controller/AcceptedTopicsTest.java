@@ -12,6 +12,7 @@ import io.minikafka.broker.metadata.StandaloneImage;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.security.SecurityImage;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.NodeRole;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,8 +23,18 @@ import org.junit.jupiter.api.Test;
 /** A streams group's acceptance of a grown topic ends with that topic. */
 final class AcceptedTopicsTest {
     private static final MetadataCommand DELETE = new MetadataCommand.DeleteTopic("orders");
-    private static final BrokerImage BROKER =
-            new BrokerImage(1, "folder", 5, "host", 9092, "", MetadataFormat.NEWEST, BrokerImage.State.ACTIVE, false);
+    private static final BrokerImage BROKER = new BrokerImage(
+            1,
+            "folder",
+            5,
+            "host",
+            9092,
+            "",
+            MetadataFormat.NEWEST,
+            BrokerImage.State.ACTIVE,
+            false,
+            List.of(),
+            NodeRole.COMBINED);
 
     private MetadataImage image = new MetadataImage(9, Map.of(), Map.of(1, BROKER), 0, SecurityImage.EMPTY);
 

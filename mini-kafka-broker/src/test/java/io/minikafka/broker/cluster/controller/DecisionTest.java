@@ -15,6 +15,7 @@ import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.security.SecurityImage;
 import io.minikafka.broker.storage.PreviousRelease;
+import io.minikafka.common.api.NodeRole;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -48,13 +49,25 @@ final class DecisionTest {
                 "",
                 PreviousRelease.METADATA_FORMAT,
                 State.ACTIVE,
-                false);
+                false,
+                List.of(),
+                NodeRole.COMBINED);
     }
 
     /** All partitions wait for broker 1, which has started just now. Another controller began to write that. */
     private static MetadataImage afterHalfADecision() {
         PartitionImage waiting = new PartitionImage(
-                List.of(1), List.of(), List.of(), List.of(), List.of(1), List.of(), PartitionImage.NO_LEADER, 4, 9, -1);
+                List.of(1),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(1),
+                List.of(),
+                PartitionImage.NO_LEADER,
+                4,
+                9,
+                -1,
+                PartitionImage.AS_TOPIC);
         MetadataImage before = new MetadataImage(
                 7,
                 Map.of("t", topic(waiting)),

@@ -13,6 +13,7 @@ import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MetadataJson;
 import io.minikafka.broker.security.SecurityImage;
 import io.minikafka.broker.storage.PreviousRelease;
+import io.minikafka.common.api.NodeRole;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.Json;
@@ -42,7 +43,17 @@ final class FormatInUseTest {
             brokers.put(
                     id,
                     new BrokerImage(
-                            id, "folder", 5, "host", 9092, "", formats[id - 1], BrokerImage.State.ACTIVE, false));
+                            id,
+                            "folder",
+                            5,
+                            "host",
+                            9092,
+                            "",
+                            formats[id - 1],
+                            BrokerImage.State.ACTIVE,
+                            false,
+                            List.of(),
+                            NodeRole.COMBINED));
         }
         return new MetadataImage(9, Map.of(), brokers, 0, SecurityImage.EMPTY);
     }
@@ -93,7 +104,8 @@ final class FormatInUseTest {
         assertThat(change(new MetadataCommand.UseFormat(PREVIOUS))).isEmpty();
 
         assertThat(image.format()).isEqualTo(PREVIOUS);
-        BrokerException refusal = decide(new ControllerRequest.Heartbeat(2, 5, 9, false, Set.of(), Map.of(), Set.of(), AsideReason.NONE))
+        BrokerException refusal = decide(
+                        new ControllerRequest.Heartbeat(2, 5, 9, false, Set.of(), Map.of(), Set.of(), AsideReason.NONE))
                 .orElseThrow();
         assertThat(refusal.code()).isEqualTo(ErrorCode.STALE_BROKER_EPOCH);
         assertThat(refusal).hasMessageContaining(PreviousRelease.HOW_TO_UPGRADE);

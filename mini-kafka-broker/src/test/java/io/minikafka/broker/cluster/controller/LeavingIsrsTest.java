@@ -18,6 +18,7 @@ import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.security.SecurityImage;
+import io.minikafka.common.api.NodeRole;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.testing.Seeds;
@@ -45,7 +46,20 @@ final class LeavingIsrsTest {
         topics.forEach(topic -> byName.put(topic.name(), topic));
         Map<Integer, BrokerImage> brokers = new HashMap<>();
         for (int id = 1; id <= formats.length; id++) {
-            brokers.put(id, new BrokerImage(id, "folder", 1, "host", 9092, "", formats[id - 1], State.ACTIVE, false));
+            brokers.put(
+                    id,
+                    new BrokerImage(
+                            id,
+                            "folder",
+                            1,
+                            "host",
+                            9092,
+                            "",
+                            formats[id - 1],
+                            State.ACTIVE,
+                            false,
+                            List.of(),
+                            NodeRole.COMBINED));
         }
         return new MetadataImage(7, byName, brokers, 0, SecurityImage.EMPTY).withFormat(NEWEST);
     }
@@ -162,7 +176,8 @@ final class LeavingIsrsTest {
         int id = 1 + random.nextInt(4);
         return switch (random.nextInt(5)) {
             case 0, 1 -> new BrokerGone(id, 1);
-            case 2, 3 -> new Heartbeat(id, 1, 7, random.nextInt(4) == 0, Set.of(), Map.of(), Set.of(), AsideReason.NONE);
+            case 2, 3 ->
+                new Heartbeat(id, 1, 7, random.nextInt(4) == 0, Set.of(), Map.of(), Set.of(), AsideReason.NONE);
             default ->
                 new ChangeMetadata(
                         new MetadataCommand.CreateTopic(topic("new" + id, 2, at -> someBrokers(random))), false);

@@ -25,8 +25,8 @@ final class ManyPartitionsTest {
     /** Broker 1 is the preferred leader of all. */
     private static MetadataImage ledBy(int leader) {
         List<Integer> none = List.of();
-        PartitionImage partition =
-                new PartitionImage(List.of(1, 2), none, none, List.of(1, 2), none, none, leader, 0, 0, -1);
+        PartitionImage partition = new PartitionImage(
+                List.of(1, 2), none, none, List.of(1, 2), none, none, leader, 0, 0, -1, PartitionImage.AS_TOPIC);
         TopicImage topic = new TopicImage("orders", "id", Collections.nCopies(PARTITIONS, partition), 2, Map.of(), 0);
         return new MetadataImage(
                 1, Map.of("orders", topic), Map.of(1, broker(1), 2, broker(2)), 0, SecurityImage.EMPTY);
@@ -39,8 +39,8 @@ final class ManyPartitionsTest {
     @Test
     void aHeartbeatOfAnIdleClusterLooksAtNoPartition() {
         MetadataImage image = ledBy(1);
-        List<ControllerRequest> heartbeat =
-                List.of(new ControllerRequest.Heartbeat(2, 1, 1, false, Set.of(), Map.of(), Set.of(), AsideReason.NONE));
+        List<ControllerRequest> heartbeat = List.of(
+                new ControllerRequest.Heartbeat(2, 1, 1, false, Set.of(), Map.of(), Set.of(), AsideReason.NONE));
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         controller.decide(image, heartbeat, 0);
 

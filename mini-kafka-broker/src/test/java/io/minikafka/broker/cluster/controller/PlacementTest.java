@@ -12,6 +12,7 @@ import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.security.SecurityImage;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.NodeRole;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.Collections;
@@ -101,7 +102,9 @@ final class PlacementTest {
                                 rack,
                                 MetadataFormat.NEWEST,
                                 BrokerImage.State.ACTIVE,
-                                false)));
+                                false,
+                                List.of(),
+                                NodeRole.COMBINED)));
 
         for (int replicationFactor : List.of(2, 3)) {
             TopicImage topic = new TopicImage("orders", "id", 12, replicationFactor, Map.of(), 0);

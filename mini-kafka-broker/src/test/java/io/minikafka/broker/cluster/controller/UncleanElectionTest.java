@@ -24,8 +24,18 @@ final class UncleanElectionTest {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
 
     private static int leaderAfterTenSeconds(boolean unclean, Map<String, String> configs) {
-        PartitionImage partition =
-                new PartitionImage(List.of(1, 2), List.of(), List.of(), List.of(1), List.of(), List.of(), 1, 0, 0, -1);
+        PartitionImage partition = new PartitionImage(
+                List.of(1, 2),
+                List.of(),
+                List.of(),
+                List.of(1),
+                List.of(),
+                List.of(),
+                1,
+                0,
+                0,
+                -1,
+                PartitionImage.AS_TOPIC);
         MetadataImage image = new MetadataImage(
                 1,
                 Map.of("orders", new TopicImage("orders", "id", List.of(partition), 2, configs, 0)),
@@ -38,7 +48,14 @@ final class UncleanElectionTest {
         assertThat(leader(image)).isEqualTo(PartitionImage.NO_LEADER);
         for (int ms = 0; ms <= 10_000; ms += 500) {
             ControllerRequest alive = new ControllerRequest.Heartbeat(
-                    2, 1, image.version(), false, Set.of(), Map.of(ORDERS, new EpochEnd(0, 5)), Set.of(), AsideReason.NONE);
+                    2,
+                    1,
+                    image.version(),
+                    false,
+                    Set.of(),
+                    Map.of(ORDERS, new EpochEnd(0, 5)),
+                    Set.of(),
+                    AsideReason.NONE);
             image = decide(controller, image, alive, ms);
         }
         return leader(image);
@@ -74,8 +91,18 @@ final class UncleanElectionTest {
     })
     void theLongestLogLeadsAndLacksNothingOnlyAfterAPowerCutWithSyncedCommits(
             String cause, String folder, long previousEpoch, int lastFormat, boolean isReported, boolean isLossy) {
-        PartitionImage partition =
-                new PartitionImage(List.of(1, 2), List.of(), List.of(), List.of(), List.of(1), List.of(), -1, 0, 0, -1);
+        PartitionImage partition = new PartitionImage(
+                List.of(1, 2),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(1),
+                List.of(),
+                -1,
+                0,
+                0,
+                -1,
+                PartitionImage.AS_TOPIC);
         BrokerImage last = new BrokerImage(
                 1,
                 "folder 1",
@@ -109,8 +136,16 @@ final class UncleanElectionTest {
                         NodeRole.COMBINED,
                         previousEpoch),
                 new ControllerRequest.Heartbeat(
-                        1, 2, 2, false, isReported ? Set.of(ORDERS) : Set.of(), Map.of(ORDERS, new EpochEnd(0, 3)), Set.of(), AsideReason.NONE),
-                new ControllerRequest.Heartbeat(2, 1, 2, false, Set.of(), Map.of(ORDERS, new EpochEnd(0, 5)), Set.of(), AsideReason.NONE))) {
+                        1,
+                        2,
+                        2,
+                        false,
+                        isReported ? Set.of(ORDERS) : Set.of(),
+                        Map.of(ORDERS, new EpochEnd(0, 3)),
+                        Set.of(),
+                        AsideReason.NONE),
+                new ControllerRequest.Heartbeat(
+                        2, 1, 2, false, Set.of(), Map.of(ORDERS, new EpochEnd(0, 5)), Set.of(), AsideReason.NONE))) {
             image = decide(controller, image, request, 0);
         }
 

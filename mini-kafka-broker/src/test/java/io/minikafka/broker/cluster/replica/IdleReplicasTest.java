@@ -24,6 +24,7 @@ import io.minikafka.broker.topic.config.InternalConfigs;
 import io.minikafka.broker.topic.config.TopicConfig;
 import io.minikafka.broker.topic.config.TopicDefaults;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.NodeRole;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.ImmediateEventExecutor;
 import java.io.IOException;
@@ -170,7 +171,17 @@ final class IdleReplicasTest {
         apply(alone, Map.of());
         checkAfter(ReplicaChecks.INTERVAL_MS);
         BrokerImage back = new BrokerImage(
-                2, "folder", 1, "localhost", 9092, "", MetadataFormat.NEWEST, BrokerImage.State.ACTIVE, false);
+                2,
+                "folder",
+                1,
+                "localhost",
+                9092,
+                "",
+                MetadataFormat.NEWEST,
+                BrokerImage.State.ACTIVE,
+                false,
+                List.of(),
+                NodeRole.COMBINED);
 
         apply(alone, Map.of(2, back));
         checkAfter(ReplicaChecks.INTERVAL_MS);

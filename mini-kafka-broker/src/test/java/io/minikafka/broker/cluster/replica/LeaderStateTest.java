@@ -356,7 +356,8 @@ final class LeaderStateTest {
     /** Both followers have all records, and two replicas are needed. */
     private LeaderState ofThree(int slow, Integer... isr) {
         List<Integer> none = List.of();
-        PartitionImage image = new PartitionImage(List.of(1, 2, 3), none, none, List.of(isr), none, none, 1, 0, 0, -1);
+        PartitionImage image = new PartitionImage(
+                List.of(1, 2, 3), none, none, List.of(isr), none, none, 1, 0, 0, -1, PartitionImage.AS_TOPIC);
         LeaderState leader = new LeaderState(image, 2, log, HighWatermark.NONE, LAG_TIME_MAX_MS, nowMs);
         leader.avoid(Set.of(slow));
         leader.fetched(at(2, end), nowMs);
@@ -442,7 +443,7 @@ final class LeaderStateTest {
 
     private static PartitionImage image(List<Integer> isr) {
         List<Integer> none = List.of();
-        return new PartitionImage(List.of(1, 2), none, none, isr, none, none, 1, 0, 0, -1);
+        return new PartitionImage(List.of(1, 2), none, none, isr, none, none, 1, 0, 0, -1, PartitionImage.AS_TOPIC);
     }
 
     private void fetchAndAppend(LeaderState leader, long offset) {

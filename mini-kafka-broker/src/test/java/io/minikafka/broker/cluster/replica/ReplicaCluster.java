@@ -13,6 +13,7 @@ import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.metadata.TopicMirror;
 import io.minikafka.broker.security.SecurityImage;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.NodeRole;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.testing.FreePorts;
@@ -118,7 +119,9 @@ final class ReplicaCluster implements AutoCloseable {
                         "",
                         MetadataFormat.NEWEST,
                         BrokerImage.State.ACTIVE,
-                        false)));
+                        false,
+                        List.of(),
+                        NodeRole.COMBINED)));
         image = new MetadataImage(
                 image.version() + 1,
                 Map.of(topic.name(), topic.withReplicas(List.of(change.apply(partition())))),
@@ -161,7 +164,8 @@ final class ReplicaCluster implements AutoCloseable {
                 leader,
                 now.leaderEpoch() + 1,
                 now.partitionEpoch() + 1,
-                now.lossyEpoch()));
+                now.lossyEpoch(),
+                PartitionImage.AS_TOPIC));
     }
 
     private CompletableFuture<Void> decide(IsrProposal proposal) {
@@ -181,7 +185,8 @@ final class ReplicaCluster implements AutoCloseable {
                         before.leader(),
                         before.leaderEpoch(),
                         before.partitionEpoch() + 1,
-                        before.lossyEpoch()));
+                        before.lossyEpoch(),
+                        PartitionImage.AS_TOPIC));
             }
         });
     }

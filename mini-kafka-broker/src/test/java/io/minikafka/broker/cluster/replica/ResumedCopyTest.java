@@ -105,7 +105,8 @@ final class ResumedCopyTest {
                 now.leader(),
                 now.leaderEpoch(),
                 now.partitionEpoch() + 1,
-                lossyEpoch));
+                lossyEpoch,
+                PartitionImage.AS_TOPIC));
         cluster.kill(3);
         cluster.start(3);
 
@@ -145,7 +146,8 @@ final class ResumedCopyTest {
                 2,
                 now.leaderEpoch() + 1,
                 now.partitionEpoch() + 1,
-                -1));
+                -1,
+                PartitionImage.AS_TOPIC));
 
         awaitCommitted(4);
         assertThat(Keyed.texts(log(3))).isEqualTo(COPIED_AGAIN);
@@ -215,7 +217,8 @@ final class ResumedCopyTest {
                 2,
                 now.leaderEpoch() + 1,
                 now.partitionEpoch() + 1,
-                -1));
+                -1,
+                PartitionImage.AS_TOPIC));
 
         await().until(() -> log(3).logEndOffset() == 4);
         assertThat(Keyed.texts(log(3))).isEqualTo(RESUMED);
