@@ -70,6 +70,10 @@ public final class AclAuthorizer implements Authorizer {
         return superUsers;
     }
 
+    Optional<String> superGroup(List<String> groups) {
+        return groups.stream().filter(superUsers::contains).findFirst();
+    }
+
     private static Map<ResourceType, AclIndex> index(Set<Acl> acls) {
         Map<ResourceType, List<Acl>> byType = acls.stream().collect(Collectors.groupingBy(acl -> acl.type));
         Map<ResourceType, AclIndex> indexes = new EnumMap<>(ResourceType.class);
@@ -165,35 +169,30 @@ public final class AclAuthorizer implements Authorizer {
     public ExplainAccess.Result explain(
             Identity user, String host, AclOperation operation, ResourceType type, String name) {
         Optional<String> hidden = new Access(user, host, this).hiddenSource(operation, type, name);
-        ExplainAccess.Result why = explainAcls(user, host, operation, type, hidden.orElse(name));
+        ExplainAccess.Result why =
+                explainAcls(user.principal(), user.groups(), host, operation, type, hidden.orElse(name));
         String reason = hidden.map(source -> "it has dead letters of topic " + source + ", and there ")
                 .orElse("");
         return new ExplainAccess.Result(why.allowed, reason + why.reason, why.acl, why.decidedBy, why.group);
     }
 
-    private ExplainAccess.Result explainAcls(
-            Identity user, String host, AclOperation operation, ResourceType type, String name) {
-        return user.groups().isEmpty()
-                ? explain(user.principal(), host, operation, type, name)
-                : new GroupsAuthorizer(this, user.groups(), audit)
-                        .explain(user.principal(), host, operation, type, name);
-    }
-
-    /** What {@link #allows} says, and why. */
-    public ExplainAccess.Result explain(
-            String principal, String host, AclOperation operation, ResourceType type, String name) {
+    /** What {@link #allows} says, or that of {@link #withGroups}, and why. */
+    ExplainAccess.Result explainAcls(
+            String principal,
+            List<String> groups,
+            String host,
+            AclOperation operation,
+            ResourceType type,
+            String name) {
         Permissions now = permissions;
-        if (isAdmin(principal, now)) {
-            String role = superUsers.contains(principal) ? " is one of the super.users" : " is an administrator";
+        String exempt = isAdmin(principal, now) ? principal : superGroup(groups).orElse(null);
+        if (exempt != null) {
+            String role = superUsers.contains(exempt) ? " is one of the super.users" : " is an administrator";
             return new ExplainAccess.Result(
-                    true, principal + role, Optional.empty(), ExplainAccess.BY_ROLE, group(principal));
+                    true, exempt + role, Optional.empty(), ExplainAccess.BY_ROLE, group(exempt));
         }
         AclIndex index = now.indexes.get(type);
-        return explain(index.deciding(principal, host, operation, name), index, name);
-    }
-
-    /** @param deciding null if no ACL matches */
-    ExplainAccess.Result explain(Acl deciding, AclIndex index, String name) {
+        Acl deciding = index.deciding(principal, groups, host, operation, name);
         if (deciding != null) {
             boolean allowed = deciding.permission == AclPermission.ALLOW;
             Optional<String> group = group(deciding.principal);

@@ -141,11 +141,7 @@ final class AclIndex {
 
     /** The ACL that decides, a prohibition if there is one; null if none matches. */
     Acl deciding(String principal, String host, AclOperation operation, String name) {
-        Acl found = null;
-        for (Pattern pattern = narrowest(name); pattern != null && !forbids(found); pattern = pattern.wider) {
-            found = pattern.deciding(principal, host, operation, found);
-        }
-        return found;
+        return deciding(principal, List.of(), host, operation, name);
     }
 
     /** The same for a user with groups. */

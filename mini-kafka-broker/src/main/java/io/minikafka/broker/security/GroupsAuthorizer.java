@@ -48,11 +48,7 @@ record GroupsAuthorizer(AclAuthorizer users, List<String> groups, Audit audit) i
 
     @Override
     public boolean isAdmin(String principal) {
-        return users.isAdmin(principal) || superGroup().isPresent();
-    }
-
-    private Optional<String> superGroup() {
-        return groups.stream().filter(users.superUsers()::contains).findFirst();
+        return users.isAdmin(principal) || users.superGroup(groups).isPresent();
     }
 
     @Override
@@ -66,7 +62,7 @@ record GroupsAuthorizer(AclAuthorizer users, List<String> groups, Audit audit) i
                 || operation == AclOperation.DELETE
                 || operation == AclOperation.ALTER
                 || operation == AclOperation.ALTER_CONFIGS) {
-            explain(principal, host, operation, type, name)
+            users.explainAcls(principal, groups, host, operation, type, name)
                     .group
                     .ifPresent(group -> audit.allowed(principal, host, operation, type, name, group));
         }
@@ -80,26 +76,12 @@ record GroupsAuthorizer(AclAuthorizer users, List<String> groups, Audit audit) i
     @Override
     public Optional<String> denyingGroup(
             String principal, String host, AclOperation operation, ResourceType type, String name) {
-        ExplainAccess.Result why = explain(principal, host, operation, type, name);
+        ExplainAccess.Result why = users.explainAcls(principal, groups, host, operation, type, name);
         return why.allowed ? Optional.empty() : why.group;
     }
 
     @Override
     public long version() {
         return users.version();
-    }
-
-    /** What {@link #allows} says, and why. */
-    ExplainAccess.Result explain(
-            String principal, String host, AclOperation operation, ResourceType type, String name) {
-        if (users.isAdmin(principal)) {
-            return users.explain(principal, host, operation, type, name);
-        }
-        Optional<String> exempt = superGroup();
-        if (exempt.isPresent()) {
-            return users.explain(exempt.get(), host, operation, type, name);
-        }
-        AclIndex index = users.indexOf(type);
-        return users.explain(index.deciding(principal, groups, host, operation, name), index, name);
     }
 }

@@ -39,7 +39,8 @@ final class AclAuthorizerTest {
         authorizer.update(image(Set.of(READ_ORDERS), Map.of()), Map.of());
         long version = authorizer.version();
 
-        authorizer.update(image(Set.of(READ_ORDERS), Map.of("bob", new UserImage("bob", false, 1, Map.of()))), Map.of());
+        authorizer.update(
+                image(Set.of(READ_ORDERS), Map.of("bob", new UserImage("bob", false, 1, Map.of()))), Map.of());
         assertThat(authorizer.version()).isEqualTo(version);
 
         authorizer.update(image(Set.of(READ_ORDERS), admin("bob")), Map.of());
@@ -49,7 +50,8 @@ final class AclAuthorizerTest {
     }
 
     private ExplainAccess.Result ask(String principal) {
-        return authorizer.explain(principal, "127.0.0.1", AclOperation.READ, ResourceType.TOPIC, "orders");
+        return authorizer.explain(
+                new Identity(principal), "127.0.0.1", AclOperation.READ, ResourceType.TOPIC, "orders");
     }
 
     private static Map<String, UserImage> admin(String name) {

@@ -38,7 +38,8 @@ public final class AclFuzz {
         boolean expected =
                 isAny(acls, AclPermission.ALLOW, operation, name) && !isAny(acls, AclPermission.DENY, operation, name);
         if (authorizer.allows(ANN, HOST, operation, ResourceType.TOPIC, name) != expected
-                || authorizer.explain(ANN, HOST, operation, ResourceType.TOPIC, name).allowed != expected) {
+                || authorizer.explain(new Identity(ANN), HOST, operation, ResourceType.TOPIC, name).allowed
+                        != expected) {
             throw new IllegalStateException(operation + " " + name + " should be " + expected + " with " + acls);
         }
     }

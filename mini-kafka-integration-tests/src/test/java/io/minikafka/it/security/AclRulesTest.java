@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.security.AclAuthorizer;
 import io.minikafka.broker.security.Audit;
+import io.minikafka.broker.security.Identity;
 import io.minikafka.broker.security.SecurityImage;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclFilter;
@@ -106,7 +107,7 @@ final class AclRulesTest {
         assertThat(answer)
                 .as(question)
                 .isEqualTo(isAllowed(kafkas.authorize(client, List.of(action)).get(0)));
-        assertThat(ours.explain(principal, host, operation, type, name).allowed)
+        assertThat(ours.explain(new Identity(principal), host, operation, type, name).allowed)
                 .as(question)
                 .isEqualTo(answer);
         if (operation != AclOperation.DESCRIBE && operation != AclOperation.DESCRIBE_CONFIGS) {
