@@ -2,7 +2,6 @@ package io.minikafka.broker.security;
 
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.error.BrokerException;
-import io.minikafka.common.error.ErrorCode;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -20,14 +19,15 @@ record BearerLogin(Logins logins, JsonWebTokens provider, String host) implement
     public CompletableFuture<Answer> next(byte[] token) {
         Matcher message = MESSAGE.matcher(new String(token, StandardCharsets.UTF_8));
         if (!message.matches()) {
-            return CompletableFuture.failedFuture(refusal("OAUTHBEARER needs one message, as in RFC 7628"));
+            return CompletableFuture.failedFuture(
+                    LoginAttempts.refusal("OAUTHBEARER needs one message, as in RFC 7628"));
         }
         String authorizationId = message.group(1);
         return logins.withJwt(provider, message.group(2), host)
                 .exceptionallyCompose(this::asFinal)
                 .thenApply(login -> {
                     if (authorizationId != null && !login.access().principal().equals(Acl.principal(authorizationId))) {
-                        throw refusal("the token belongs to another user than the authorization id");
+                        throw LoginAttempts.refusal("the token belongs to another user than the authorization id");
                     }
                     return new Answer(new byte[0], Optional.of(login));
                 });
@@ -36,10 +36,8 @@ record BearerLogin(Logins logins, JsonWebTokens provider, String host) implement
     /** Clients repeat a login with a retriable error until they time out, which would hide a setup that has never worked. */
     private CompletableFuture<Login> asFinal(Throwable failure) {
         return CompletableFuture.failedFuture(
-                provider.isUnusable() ? refusal(BrokerException.of(failure).getMessage()) : failure);
-    }
-
-    private static BrokerException refusal(String message) {
-        return BrokerException.ofElement(ErrorCode.SASL_AUTHENTICATION_FAILED, message);
+                provider.isUnusable()
+                        ? LoginAttempts.refusal(BrokerException.of(failure).getMessage())
+                        : failure);
     }
 }

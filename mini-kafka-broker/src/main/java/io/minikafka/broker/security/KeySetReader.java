@@ -1,5 +1,6 @@
 package io.minikafka.broker.security;
 
+import io.minikafka.broker.security.OidcProvider.Failure;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.http.HttpCall;
 import io.minikafka.common.text.UserText;
@@ -22,41 +23,20 @@ import org.jose4j.jwk.JsonWebKey;
 import org.jose4j.jwk.JsonWebKeySet;
 import org.jose4j.lang.JoseException;
 
-/** Reads the key set (RFC 7517) of an identity provider, or finds out why that fails. It blocks. */
+/**
+ * Reads the key set (RFC 7517) of an identity provider, or finds out why that fails. It blocks.
+ * The message of a failure is for clients, so it names no address and no file.
+ */
 record KeySetReader(JwtConfig config, Duration timeout) {
     private static final int MAX_BYTES = 1 << 20;
     private static final int TOO_MANY_REQUESTS = 429;
     private static final String CHECK_URL = "check " + JwtConfig.KEYS_URL.name();
 
-    /** Its message is for clients, so it names no address and no file. */
-    static final class Failure extends Exception {
-        private static final long serialVersionUID = 1L;
-
-        /** The message, with the details for the operator. */
-        final String found;
-
-        final String todo;
-
-        /** Whether it may end without a change of the settings, as when the provider starts after the broker. */
-        final boolean mayPass;
-
-        private Failure(String reason, String details, String todo) {
-            this(reason, details, todo, false);
-        }
-
-        private Failure(String reason, String details, String todo, boolean mayPass) {
-            super(reason);
-            this.mayPass = mayPass;
-            this.found = details.isEmpty() ? reason : reason + " (" + details + ")";
-            this.todo = todo;
-        }
-    }
-
     List<JsonWebKey> read() throws Failure {
         try {
             return parse(config.keys().getScheme().equals("file") ? readFile() : download());
         } catch (HttpCall.TooLongException e) {
-            throw new Failure("its answer is too long", "allowed: " + MAX_BYTES + " bytes", CHECK_URL);
+            throw Failure.refusal("its answer is too long", "allowed: " + MAX_BYTES + " bytes", CHECK_URL);
         } catch (IOException | RuntimeException e) {
             throw explained(e);
         }
@@ -75,11 +55,11 @@ record KeySetReader(JwtConfig config, Duration timeout) {
         byte[] body = call.send(Optional.empty(), MAX_BYTES);
         int status = call.connection().getResponseCode();
         if (status / 100 != 2) {
-            throw new Failure(
-                    "it answers with the HTTP status " + status,
-                    "",
-                    status >= 500 ? "see its log" : CHECK_URL,
-                    status >= 500 || status == TOO_MANY_REQUESTS);
+            String reason = "it answers with the HTTP status " + status;
+            String todo = status >= 500 ? "see its log" : CHECK_URL;
+            throw status >= 500 || status == TOO_MANY_REQUESTS
+                    ? Failure.outage(reason, "", todo)
+                    : Failure.refusal(reason, todo);
         }
         return body;
     }
@@ -88,9 +68,9 @@ record KeySetReader(JwtConfig config, Duration timeout) {
         try {
             return config.tls().sockets(config.keys());
         } catch (IOException | GeneralSecurityException | ConfigException e) {
-            throw new Failure(
+            throw Failure.refusal(
                     "the broker's TLS settings for it cannot be used",
-                    e.getMessage(),
+                    String.valueOf(e.getMessage()),
                     "correct " + JwtConfig.TRUSTSTORE.name() + ", or the ssl. options of OAuthBearerLoginModule");
         }
     }
@@ -100,14 +80,13 @@ record KeySetReader(JwtConfig config, Duration timeout) {
             String json = UserText.decode("the key set", bytes);
             Map<String, Object> members = JsonUtil.parseJson(json);
             if (!members.containsKey("keys") && members.get("jwks_uri") instanceof String url) {
-                throw new Failure(
+                throw Failure.refusal(
                         "it answers with its discovery document instead of its keys",
-                        "",
                         "set " + JwtConfig.KEYS_URL.name() + " to " + TokenRefusals.shown(url));
             }
             return List.copyOf(new JsonWebKeySet(json).getJsonWebKeys());
         } catch (IOException | JoseException | RuntimeException e) {
-            throw new Failure("its answer is not a JSON web key set", "", CHECK_URL);
+            throw Failure.refusal("its answer is not a JSON web key set", CHECK_URL);
         }
     }
 
@@ -117,27 +96,27 @@ record KeySetReader(JwtConfig config, Duration timeout) {
         Throwable root = causes.get(causes.size() - 1);
         String details = root.getMessage() == null ? root.toString() : root.getMessage();
         if (config.keys().getScheme().equals("file")) {
-            return new Failure("their file cannot be read", details, CHECK_URL, true);
+            return Failure.outage("their file cannot be read", details, CHECK_URL);
         }
         if (root instanceof CertificateExpiredException || root instanceof CertificateNotYetValidException) {
-            return new Failure(
+            return Failure.refusal(
                     "its certificate has expired or is not valid yet", details, "renew it, or check the clock");
         }
         if (root instanceof CertificateException && details.matches("No (subject alternative|name matching).*")) {
-            return new Failure("its certificate is for another host", details, CHECK_URL);
+            return Failure.refusal("its certificate is for another host", details, CHECK_URL);
         }
         if (causes.stream().anyMatch(CertificateException.class::isInstance)) {
-            return new Failure(
+            return Failure.refusal(
                     "the broker does not trust its certificate",
                     details,
                     "name the certificate of its authority in " + JwtConfig.TRUSTSTORE.name()
                             + ", or in the option ssl.truststore.location of OAuthBearerLoginModule");
         }
         if (e instanceof SSLException) {
-            return new Failure("the TLS handshake with it fails", details, CHECK_URL + ", and see its log", true);
+            return Failure.outage("the TLS handshake with it fails", details, CHECK_URL + ", and see its log");
         }
         return e instanceof UnknownHostException
-                ? new Failure("its host name is unknown", details, CHECK_URL + " and HTTPS_PROXY", true)
-                : new Failure("it does not answer", details, "start it, or " + CHECK_URL + " and HTTPS_PROXY", true);
+                ? Failure.outage("its host name is unknown", details, CHECK_URL + " and HTTPS_PROXY")
+                : Failure.outage("it does not answer", details, "start it, or " + CHECK_URL + " and HTTPS_PROXY");
     }
 }

@@ -115,6 +115,10 @@ final class LoginAttempts {
         });
     }
 
+    static BrokerException refusal(String message) {
+        return BrokerException.ofElement(ErrorCode.SASL_AUTHENTICATION_FAILED, message);
+    }
+
     static BrokerException busy(String message) {
         return BrokerException.ofElement(ErrorCode.COORDINATOR_NOT_AVAILABLE, message);
     }

@@ -119,8 +119,7 @@ public final class Logins {
 
     private <T> CompletableFuture<T> refuseKind(String user, String host, String mechanism) {
         audit.loginFailed(user, host, mechanism);
-        return CompletableFuture.failedFuture(
-                BrokerException.ofElement(ErrorCode.SASL_AUTHENTICATION_FAILED, SaslConfig.ONLY_JWTS));
+        return CompletableFuture.failedFuture(LoginAttempts.refusal(SaslConfig.ONLY_JWTS));
     }
 
     private CompletableFuture<String> checkAtListener(SaslConfig sasl, String user, String password, String host) {
@@ -154,8 +153,7 @@ public final class Logins {
                 ? CompletableFuture.completedFuture(login(known.get(), host))
                 : attempts.runForToken(new LoginAttempts.Attempt("", host, TOKEN), () -> {
                     throw token.startsWith("eyJ") // how the header of each JSON web token begins
-                            ? BrokerException.ofElement(
-                                    ErrorCode.SASL_AUTHENTICATION_FAILED,
+                            ? LoginAttempts.refusal(
                                     "this listener accepts no JSON web tokens: it needs OAUTHBEARER, and "
                                             + JwtConfig.KEYS_URL.name())
                             : Passwords.wrong();
@@ -244,7 +242,7 @@ public final class Logins {
     }
 
     /** A user of a listener exists for as long as the broker runs. */
-    private Login loginAtListener(String user, String host, String mechanism) {
+    Login loginAtListener(String user, String host, String mechanism) {
         return new Login(access(user, host, mechanism), 0, now -> true);
     }
 
@@ -252,7 +250,7 @@ public final class Logins {
         return Login.of(token, access(token.user(), host, TOKEN));
     }
 
-    private Login login(UserImage user, String host, String mechanism) {
+    Login login(UserImage user, String host, String mechanism) {
         return Login.of(user, access(user.name(), host, mechanism));
     }
 
@@ -303,15 +301,7 @@ public final class Logins {
                     .with(ErrorDetail.MECHANISMS, String.join(",", allowed));
         }
         return ScramMechanism.of(mechanism)
-                .<SaslLogin>map(scram -> new ScramLogin(
-                        scram,
-                        image,
-                        sasl,
-                        nonce(),
-                        attempts,
-                        host,
-                        (name, stored) -> stored.map(user -> login(user, host, mechanism))
-                                .orElseGet(() -> loginAtListener(name, host, mechanism))))
+                .<SaslLogin>map(scram -> new ScramLogin(scram, image, sasl, nonce(), attempts, host, this))
                 .orElseGet(() -> mechanism.equals(PLAIN)
                         ? new PlainLogin(this, sasl, host)
                         : new BearerLogin(this, providers.get(sasl.provider().orElseThrow()), host));
@@ -340,8 +330,7 @@ public final class Logins {
      */
     public Login forwarded(byte[] user) {
         Access access = Access.of(new String(user, StandardCharsets.UTF_8), authorizer)
-                .orElseThrow(() -> BrokerException.ofElement(
-                        ErrorCode.SASL_AUTHENTICATION_FAILED, "the broker does not say who asks it"));
+                .orElseThrow(() -> LoginAttempts.refusal("the broker does not say who asks it"));
         return new Login(access, 0, now -> true);
     }
 

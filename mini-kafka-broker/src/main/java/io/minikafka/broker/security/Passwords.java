@@ -2,7 +2,6 @@ package io.minikafka.broker.security;
 
 import io.minikafka.common.config.Secret;
 import io.minikafka.common.error.BrokerException;
-import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.sasl.ScramMechanism;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -40,8 +39,7 @@ final class Passwords {
 
     /** The refusal of a login. It does not tell whether there is such a user. */
     static BrokerException wrong() {
-        return BrokerException.ofElement(
-                ErrorCode.SASL_AUTHENTICATION_FAILED, "there is no such user, or the password is wrong");
+        return LoginAttempts.refusal("there is no such user, or the password is wrong");
     }
 
     /**

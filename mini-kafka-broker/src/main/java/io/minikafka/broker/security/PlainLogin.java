@@ -1,7 +1,5 @@
 package io.minikafka.broker.security;
 
-import io.minikafka.common.error.BrokerException;
-import io.minikafka.common.error.ErrorCode;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -22,6 +20,6 @@ record PlainLogin(Logins logins, SaslConfig sasl, String host) implements SaslLo
     }
 
     private static CompletableFuture<Answer> refusal(String message) {
-        return CompletableFuture.failedFuture(BrokerException.ofElement(ErrorCode.SASL_AUTHENTICATION_FAILED, message));
+        return CompletableFuture.failedFuture(LoginAttempts.refusal(message));
     }
 }

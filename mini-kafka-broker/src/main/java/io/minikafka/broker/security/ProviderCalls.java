@@ -136,8 +136,6 @@ public final class ProviderCalls {
                         failure.todo,
                         OncePerMinute.more(unsaid, "more")));
         String message = "Single sign-on failed: " + failure.getMessage() + ". To solve this, " + failure.todo + ".";
-        return failure.mayPass
-                ? LoginAttempts.busy(message)
-                : BrokerException.ofElement(ErrorCode.SASL_AUTHENTICATION_FAILED, message);
+        return failure.mayPass ? LoginAttempts.busy(message) : LoginAttempts.refusal(message);
     }
 }

@@ -47,7 +47,7 @@ final class ProviderKeys {
     private volatile List<JsonWebKey> keys = List.of(); // written by the reader, as what follows
     private volatile long readMs = NEVER_MS;
     private volatile long readForLoginMs = NEVER_MS;
-    private volatile Optional<KeySetReader.Failure> failure = Optional.empty(); // of the last read
+    private volatile Optional<OidcProvider.Failure> failure = Optional.empty(); // of the last read
 
     /**
      * @param reader one thread
@@ -83,7 +83,7 @@ final class ProviderKeys {
         boolean hasKeys = !keys.isEmpty();
         Optional<SecurityProblem> failed = failure.map(last -> new SecurityProblem(
                 CHECK,
-                subject + " cannot be read: " + last.found
+                subject + " cannot be read: " + last.found()
                         + (hasKeys ? "; the old keys stay in use" : "; no token can log in"),
                 last.todo,
                 hasKeys));
@@ -108,7 +108,7 @@ final class ProviderKeys {
      */
     CompletableFuture<Void> ready(String id) {
         return refreshed(id).thenRun(() -> {
-            Optional<KeySetReader.Failure> last = failure;
+            Optional<OidcProvider.Failure> last = failure;
             if (!isKnown(id) && (last.isPresent() || !reading.get().isDone())) {
                 throw LoginAttempts.busy(last.map(cause -> "the broker cannot read the keys of the identity provider: "
                                         + cause.getMessage())
@@ -181,7 +181,7 @@ final class ProviderKeys {
         try {
             keys = new KeySetReader(config, timeout).read();
             failure = Optional.empty();
-        } catch (KeySetReader.Failure e) {
+        } catch (OidcProvider.Failure e) {
             failure = Optional.of(e);
         }
         readMs = clock.millis(); // not before: tokens that come meanwhile have to wait for the keys, too

@@ -15,13 +15,7 @@ final class ScramLogin implements SaslLogin {
     private final LoginAttempts attempts;
     private final String host;
     private final SaslConfig sasl;
-    private final Proved proved;
-
-    /** Makes the login of somebody who has proved who they are. */
-    interface Proved {
-        /** The stored user is empty for a user of the listener. */
-        Login of(String name, Optional<UserImage> stored);
-    }
+    private final Logins logins;
 
     /** @param image the users of this moment */
     ScramLogin(
@@ -31,7 +25,7 @@ final class ScramLogin implements SaslLogin {
             String nonce,
             LoginAttempts attempts,
             String host,
-            Proved proved) {
+            Logins logins) {
         this.mechanism = mechanism;
         this.image = image;
         this.begun = image.get();
@@ -39,7 +33,7 @@ final class ScramLogin implements SaslLogin {
         this.server = new ScramServer(mechanism, this::credential, nonce);
         this.attempts = attempts;
         this.host = host;
-        this.proved = proved;
+        this.logins = logins;
     }
 
     @Override
@@ -60,13 +54,13 @@ final class ScramLogin implements SaslLogin {
     private Answer finish(byte[] token) {
         byte[] proof = server.finish(token);
         if (sasl.scramUsers().containsKey(server.user())) {
-            return new Answer(proof, Optional.of(proved.of(server.user(), Optional.empty())));
+            return new Answer(proof, Optional.of(logins.loginAtListener(server.user(), host, mechanism.wireName)));
         }
         UserImage user = image.get().users().get(server.user());
         UserImage before = begun.users().get(server.user());
         if (user == null || before == null || !user.credentials().equals(before.credentials())) {
             throw Passwords.wrong(); // he was removed, or has another password, since the login began
         }
-        return new Answer(proof, Optional.of(proved.of(user.name(), Optional.of(user))));
+        return new Answer(proof, Optional.of(logins.login(user, host, mechanism.wireName)));
     }
 }

@@ -2,7 +2,6 @@ package io.minikafka.broker.security;
 
 import io.minikafka.broker.health.OncePerMinute;
 import io.minikafka.common.error.BrokerException;
-import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.error.ErrorDetail;
 import io.minikafka.common.rpc.Json;
 import java.util.List;
@@ -110,9 +109,7 @@ final class TokenRefusals {
                         reason,
                         details.isEmpty() ? "" : "; " + details,
                         OncePerMinute.more(unsaid, "more")));
-        return BrokerException.ofElement(
-                        ErrorCode.SASL_AUTHENTICATION_FAILED, "the token does not count here: " + reason)
-                .with(ErrorDetail.LOGIN, "token");
+        return LoginAttempts.refusal("the token does not count here: " + reason).with(ErrorDetail.LOGIN, "token");
     }
 
     /** Anybody can send a token, so its text is cut and quoted. */
