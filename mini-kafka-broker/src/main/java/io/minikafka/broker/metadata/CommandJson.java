@@ -122,10 +122,8 @@ public final class CommandJson {
                 out.writeStringField("topicId", finish.topicId());
                 Lists.writeTexts(out, "set", finish.set());
             }
-            case ChangeSecurity security -> {
-                out.writeFieldName("security");
-                SecurityJson.write(out, security.change());
-            }
+            case ChangeSecurity security ->
+                Json.writeObject(out, "security", security.change(), SecurityJson::writeChange);
             case ReserveProducerIds reserve -> out.writeNumberField("reserveProducerIds", reserve.count());
             case MetadataCommand.UseFormat use -> out.writeNumberField("useFormat", use.format());
             case MetadataCommand.UseStreamsGroups _ -> out.writeBooleanField("useStreamsGroups", true);

@@ -115,10 +115,8 @@ public final class EntryJson {
                 out.writeStringField("putGroupConfigs", put.group());
                 Lists.writeTexts(out, "configs", put.configs());
             }
-            case ChangeSecurity security -> {
-                out.writeFieldName("security");
-                SecurityJson.write(out, security.change());
-            }
+            case ChangeSecurity security ->
+                Json.writeObject(out, "security", security.change(), SecurityJson::writeChange);
             case PutNextProducerId put -> out.writeNumberField("putNextProducerId", put.next());
             case MetadataChange.PutMirror put ->
                 Json.writeObject(out, "putMirror", put.mirror(), MirrorJson::writeFields);

@@ -122,14 +122,12 @@ final class MirrorJson {
                 readProgress(in));
     }
 
-    static void write(JsonGenerator out, TopicMirror mirror) throws IOException {
-        out.writeObjectFieldStart("mirror");
+    static void writeFields(JsonGenerator out, TopicMirror mirror) throws IOException {
         out.writeStringField("name", mirror.mirror());
         out.writeStringField("sourceTopicId", mirror.sourceTopicId());
         out.writeBooleanField("confirmed", mirror.confirmed());
         writeStopped(out, mirror.stopped());
         writeProgress(out, mirror.progress());
-        out.writeEndObject();
     }
 
     private static Map<Integer, TopicMirror.Progress> readProgress(JsonObject in) {

@@ -82,10 +82,10 @@ final class TopicJson {
             Lists.writeStrings(out, "deadLetterSources", topic.deadLetterSources());
         }
         if (topic.restore().isPresent()) {
-            topic.restore().get().write(out);
+            Json.writeObject(out, "restore", topic.restore().get(), (fields, from) -> from.writeFields(fields));
         }
         if (topic.mirror().isPresent()) {
-            MirrorJson.write(out, topic.mirror().get());
+            Json.writeObject(out, "mirror", topic.mirror().get(), MirrorJson::writeFields);
         }
         if (!topic.replicas().get(0).replicas().isEmpty()) { // a single broker stores nothing about partitions
             Json.writeObjects(out, "replicas", topic.replicas(), TopicJson::writeFields);

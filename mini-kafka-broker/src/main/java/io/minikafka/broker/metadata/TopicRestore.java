@@ -30,12 +30,10 @@ public record TopicRestore(String savedName, long point, long timeMs, boolean is
                 in.string("savedName"), in.int64("point"), in.int64("timeMs"), in.bool("finished", false));
     }
 
-    void write(JsonGenerator out) throws IOException {
-        out.writeObjectFieldStart("restore");
+    void writeFields(JsonGenerator out) throws IOException {
         out.writeStringField("savedName", savedName);
         out.writeNumberField("point", point);
         out.writeNumberField("timeMs", timeMs);
         out.writeBooleanField("finished", isFinished);
-        out.writeEndObject();
     }
 }

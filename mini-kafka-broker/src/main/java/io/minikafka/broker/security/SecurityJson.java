@@ -15,6 +15,7 @@ import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.sasl.ScramMechanism;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -56,21 +57,16 @@ public final class SecurityJson {
         Json.writeObjects(out, "users", new TreeMap<>(image.users()).values(), SecurityJson::writeFields);
         Json.writeObjects(out, "tokens", new TreeMap<>(image.tokens()).values(), SecurityJson::writeFields);
         writeAcls(out, image.acls());
-        out.writeArrayFieldStart("quotas");
-        for (Map.Entry<QuotaEntity, Map<String, Double>> quotas : image.quotas().entrySet()) {
+        Json.writeObjects(out, "quotas", image.quotas().entrySet(), (fields, quotas) -> {
             Map<String, Optional<Double>> values = new HashMap<>();
             quotas.getValue().forEach((name, value) -> values.put(name, Optional.of(value)));
-            write(out, quotas.getKey(), values);
-        }
-        out.writeEndArray();
+            writeFields(fields, new ChangeQuotas(quotas.getKey(), values));
+        });
         out.writeNumberField("loggedOutUntilMs", image.logouts().allUntilMs());
-        out.writeArrayFieldStart("logouts");
-        for (Map.Entry<String, List<Long>> user : new TreeMap<>(image.logouts().byUser()).entrySet()) {
-            for (long beganMs : user.getValue()) {
-                write(out, new Logouts.Session(user.getKey(), beganMs));
-            }
-        }
-        out.writeEndArray();
+        List<Logouts.Session> ended = new ArrayList<>();
+        new TreeMap<>(image.logouts().byUser())
+                .forEach((user, began) -> began.forEach(ms -> ended.add(new Logouts.Session(user, ms))));
+        Json.writeObjects(out, "logouts", ended, SecurityJson::writeFields);
     }
 
     public static SecurityChange readChange(JsonObject in) {
@@ -105,8 +101,7 @@ public final class SecurityJson {
         return new PutCookieKey(in.string("putCookieKey"));
     }
 
-    public static void write(JsonGenerator out, SecurityChange change) throws IOException {
-        out.writeStartObject();
+    public static void writeChange(JsonGenerator out, SecurityChange change) throws IOException {
         switch (change) {
             case PutUser put -> {
                 Json.writeObject(out, "putUser", put.user(), SecurityJson::writeFields);
@@ -118,17 +113,11 @@ public final class SecurityJson {
             case RemoveToken remove -> out.writeStringField("removeToken", remove.id());
             case PutAcls put -> Json.writeObject(out, "putAcls", put.acls(), SecurityJson::writeAcls);
             case RemoveAcls remove -> Json.writeObject(out, "removeAcls", remove.acls(), SecurityJson::writeAcls);
-            case ChangeQuotas quotas -> {
-                out.writeFieldName("putQuotas");
-                write(out, quotas.entity(), quotas.quotas());
-            }
-            case SecurityChange.LogOut logOut -> {
-                out.writeFieldName("logOut");
-                write(out, logOut.session());
-            }
+            case ChangeQuotas quotas -> Json.writeObject(out, "putQuotas", quotas, SecurityJson::writeFields);
+            case SecurityChange.LogOut logOut ->
+                Json.writeObject(out, "logOut", logOut.session(), SecurityJson::writeFields);
             case PutCookieKey put -> out.writeStringField("putCookieKey", put.key());
         }
-        out.writeEndObject();
     }
 
     private static UserImage readUser(JsonObject in) {
@@ -192,11 +181,9 @@ public final class SecurityJson {
         return new Logouts.Session(in.string("user"), in.int64("beganMs"));
     }
 
-    private static void write(JsonGenerator out, Logouts.Session session) throws IOException {
-        JsonObject.EMPTY
-                .with("user", session.user())
-                .with("beganMs", session.beganMs())
-                .writeTo(out);
+    private static void writeFields(JsonGenerator out, Logouts.Session session) throws IOException {
+        out.writeStringField("user", session.user());
+        out.writeNumberField("beganMs", session.beganMs());
     }
 
     private static void writeAcls(JsonGenerator out, Collection<Acl> acls) throws IOException {
@@ -223,20 +210,17 @@ public final class SecurityJson {
         return Map.copyOf(quotas);
     }
 
-    private static void write(JsonGenerator out, QuotaEntity entity, Map<String, Optional<Double>> quotas)
-            throws IOException {
-        out.writeStartObject();
-        out.writeStringField("user", entity.user());
-        out.writeStringField("clientId", entity.clientId());
+    private static void writeFields(JsonGenerator out, ChangeQuotas change) throws IOException {
+        out.writeStringField("user", change.entity().user());
+        out.writeStringField("clientId", change.entity().clientId());
         out.writeObjectFieldStart("quotas");
-        for (Map.Entry<String, Optional<Double>> quota : quotas.entrySet()) {
+        for (Map.Entry<String, Optional<Double>> quota : change.quotas().entrySet()) {
             if (quota.getValue().isPresent()) {
                 out.writeNumberField(quota.getKey(), quota.getValue().get());
             } else {
                 out.writeNullField(quota.getKey());
             }
         }
-        out.writeEndObject();
         out.writeEndObject();
     }
 }
