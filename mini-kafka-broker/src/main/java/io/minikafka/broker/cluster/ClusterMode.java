@@ -109,8 +109,7 @@ public final class ClusterMode implements AutoCloseable {
         followed = link(ownPeers());
         membership = new Membership(new Heartbeats(onFailure, onRemoved), link, context);
         links = new ClusterLinks(context, membership, metadata, voter::voters, ownPeers(), folder::clusterId);
-        requests =
-                new ClusterRequests(context, search::self, search::clusterId, voter, metadata, links, controller::ask);
+        requests = new ClusterRequests(context, search, voter, metadata, links, controller);
         follower = new MetadataFollower(
                 context.loop(),
                 followed,

@@ -15,8 +15,6 @@ import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.broker.metadata.SourceSecrets;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.AlterPartitions;
-import io.minikafka.common.api.ApiMessage;
-import io.minikafka.common.api.ApiRequest;
 import io.minikafka.common.api.BrokerHeartbeat;
 import io.minikafka.common.api.ChangeMetadata;
 import io.minikafka.common.api.CheckLink;
@@ -46,7 +44,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
@@ -56,33 +53,24 @@ import java.util.stream.IntStream;
  * <p>Threads: any.
  */
 public final class ClusterRequests {
-    /** Sends a request to the controller, whoever that is. */
-    interface Forwarder {
-        <R extends ApiMessage> CompletableFuture<R> ask(ApiRequest<R> request);
-    }
-
     private final ClusterContext context;
-    private final Supplier<DescribeCluster.Self> self;
-    private final Supplier<String> clusterId;
+    private final ClusterSearch search;
     private final MetadataVoter voter;
     private final QuorumMetadata metadata;
     private final ClusterLinks links;
-    private final Forwarder forwarder;
+    private final ControllerRetrier forwarder;
     private volatile ReportedDamage damage = ReportedDamage.NONE; // written by the thread of the heartbeats
 
-    /** @param clusterId empty while this broker belongs to none */
     ClusterRequests(
             ClusterContext context,
-            Supplier<DescribeCluster.Self> self,
-            Supplier<String> clusterId,
+            ClusterSearch search,
             MetadataVoter voter,
             QuorumMetadata metadata,
             ClusterLinks links,
-            Forwarder forwarder) {
+            ControllerRetrier forwarder) {
         this.links = links;
         this.context = context;
-        this.self = self;
-        this.clusterId = clusterId;
+        this.search = search;
         this.voter = voter;
         this.metadata = metadata;
         this.forwarder = forwarder;
@@ -132,8 +120,8 @@ public final class ClusterRequests {
         Set<Integer> voters = voter.voters();
         Set<Integer> unreachable = metadata.unreachable();
         return new DescribeCluster.Result(
-                self.get(),
-                clusterId.get(),
+                search.self(),
+                search.clusterId(),
                 (voter.isVoter() ? voter.controller() : metadata.controller())
                         .orElse(DescribeCluster.Result.NO_CONTROLLER),
                 voters.stream().sorted().toList(),
@@ -153,17 +141,16 @@ public final class ClusterRequests {
     }
 
     private void requireCluster(String expected) {
-        if (clusterId
-                .get()
-                .isEmpty()) { // the sender may take it for the controller that it was before it lost its disk
+        String clusterId = search.clusterId();
+        if (clusterId.isEmpty()) { // the sender may take it for the controller that it was before it lost its disk
             throw new BrokerException(
                     ErrorCode.NOT_CONTROLLER, "broker " + context.brokerId() + " has not joined a cluster yet");
         }
-        if (!clusterId.get().equals(expected)) {
+        if (!clusterId.equals(expected)) {
             throw new BrokerException(
                     ErrorCode.INCONSISTENT_CLUSTER_ID,
-                    "broker " + context.brokerId() + " belongs to cluster \"" + clusterId.get() + "\", not \""
-                            + expected + "\"");
+                    "broker " + context.brokerId() + " belongs to cluster \"" + clusterId + "\", not \"" + expected
+                            + "\"");
         }
     }
 

@@ -132,30 +132,19 @@ public final class Peers implements AutoCloseable {
      *     ErrorCode#REQUEST_TIMED_OUT}, and then the broker may have served the request
      */
     public <R extends ApiMessage> CompletableFuture<R> ask(int brokerId, ApiRequest<R> request, Duration timeout) {
-        return ask(brokerId, Sender.SELF, request, Unpooled.EMPTY_BUFFER, timeout);
+        return askFor(Sender.SELF, brokerId, request, timeout);
     }
 
     /** The same with an attachment, which nobody changes any more. */
     public <R extends ApiMessage> CompletableFuture<R> ask(
             int brokerId, ApiRequest<R> request, ByteBuffer attachment, Duration timeout) {
-        return ask(brokerId, Sender.SELF, request, Unpooled.wrappedBuffer(attachment), timeout);
+        return exchange(brokerId, Sender.SELF, request, Unpooled.wrappedBuffer(attachment), timeout, Reply::result);
     }
 
-    /** The same for a user: the other broker serves the request only if he may send it. */
+    /** The same for a client. If that is a user, the other broker serves the request only if they may send it. */
     public <R extends ApiMessage> CompletableFuture<R> askFor(
-            Access user, int brokerId, ApiRequest<R> request, Duration timeout) {
-        return ask(brokerId, Sender.of(user), request, Unpooled.EMPTY_BUFFER, timeout);
-    }
-
-    /** The same for a client of a cluster without logins. */
-    public <R extends ApiMessage> CompletableFuture<R> askForHost(
-            String host, int brokerId, ApiRequest<R> request, Duration timeout) {
-        return ask(brokerId, Sender.ofHost(host), request, Unpooled.EMPTY_BUFFER, timeout);
-    }
-
-    private <R extends ApiMessage> CompletableFuture<R> ask(
-            int brokerId, Sender sender, ApiRequest<R> request, ByteBuf attachment, Duration timeout) {
-        return exchange(brokerId, sender, request, attachment, timeout, Reply::result);
+            Sender sender, int brokerId, ApiRequest<R> request, Duration timeout) {
+        return exchange(brokerId, sender, request, Unpooled.EMPTY_BUFFER, timeout, Reply::result);
     }
 
     /** As {@code ask}, for a response with an attachment. Takes over {@code attachment}; {@code reader} borrows the reply. */

@@ -131,14 +131,17 @@ public record Brokers(
             ApiRequest<R> request,
             ByteBuffer batches,
             BiFunction<R, ByteBuffer, T> response) {
-        Peers.Sender sender = hasLogins ? Peers.Sender.of(client.access()) : Peers.Sender.ofHost(client.host());
         return peers.exchange(
                 broker,
-                sender,
+                sender(client),
                 request,
                 Unpooled.wrappedBuffer(batches),
                 TIMEOUT,
                 reply -> response.apply(reply.result(), ByteBuffer.wrap(ByteBufUtil.getBytes(reply.attachment()))));
+    }
+
+    private Peers.Sender sender(Client client) {
+        return hasLogins ? Peers.Sender.of(client.access()) : Peers.Sender.ofHost(client.host());
     }
 
     BrokerAddresses addresses() {
@@ -160,9 +163,7 @@ public record Brokers(
                             + " bytes of this request; allowed in a cluster: that many. Send fewer records at once"));
         }
         Duration timeout = TIMEOUT.plusMillis(waitMs);
-        Supplier<CompletableFuture<JsonResult>> asking = () -> hasLogins
-                ? peers.askFor(client.access(), broker, request, timeout)
-                : peers.askForHost(client.host(), broker, request, timeout);
+        Supplier<CompletableFuture<JsonResult>> asking = () -> peers.askFor(sender(client), broker, request, timeout);
         return (isRead ? fetches.send(client.host(), broker, asking) : asking.get()).thenApply(JsonResult::json);
     }
 
