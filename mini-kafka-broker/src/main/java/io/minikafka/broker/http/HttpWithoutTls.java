@@ -25,7 +25,7 @@ public final class HttpWithoutTls implements ProtocolService {
     @Override
     public ServedConnection open(Channel channel, Peer peer, ConnectionMemory memory) {
         channel.pipeline().addLast(new HttpServerCodec()).addLast(new Redirect());
-        return new BriefConnection(channel);
+        return BriefConnection.open(channel);
     }
 
     private static final class Redirect extends SimpleChannelInboundHandler<HttpObject> {
@@ -73,11 +73,6 @@ public final class HttpWithoutTls implements ProtocolService {
             var answer = new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.PERMANENT_REDIRECT);
             answer.headers().set(HttpHeaderNames.LOCATION, "https://" + host + request.uri());
             return answer;
-        }
-
-        @Override
-        public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-            ctx.close();
         }
     }
 }

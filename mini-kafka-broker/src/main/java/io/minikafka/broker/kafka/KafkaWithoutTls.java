@@ -39,12 +39,7 @@ public final class KafkaWithoutTls implements ProtocolService {
                                 OncePerMinute.more(unsaid, "such connections")));
                         ctx.close();
                     }
-
-                    @Override
-                    public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-                        ctx.close();
-                    }
                 });
-        return new BriefConnection(channel);
+        return BriefConnection.open(channel);
     }
 }

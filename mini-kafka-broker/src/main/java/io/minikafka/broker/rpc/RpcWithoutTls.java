@@ -14,8 +14,6 @@ import io.minikafka.common.rpc.RpcError;
 import io.minikafka.common.rpc.RpcId;
 import io.minikafka.common.rpc.RpcReply;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
 
 /** Tells clients that this port serves JSON-RPC only with TLS. */
 public final class RpcWithoutTls implements ProtocolService {
@@ -25,14 +23,9 @@ public final class RpcWithoutTls implements ProtocolService {
 
     @Override
     public ServedConnection open(Channel channel, Peer peer, ConnectionMemory memory) {
-        channel.pipeline().addLast(new ChannelInboundHandlerAdapter() {
-            @Override
-            public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-                ctx.close();
-            }
-        });
+        ServedConnection connection = BriefConnection.open(channel);
         channel.writeAndFlush(Frame.write(channel.alloc(), RpcReply.error(RpcId.NULL, REASON), 0, Integer.MAX_VALUE))
                 .addListener(written -> Linger.close(channel));
-        return new BriefConnection(channel);
+        return connection;
     }
 }
