@@ -15,13 +15,7 @@ import java.util.function.Supplier;
  *
  * <p>Threads: the client's event loop.
  */
-public final class LargeResponses {
-    private final OffloadQueue worker;
-
-    LargeResponses(OffloadQueue worker) {
-        this.worker = worker;
-    }
-
+public record LargeResponses(OffloadQueue worker) {
     /**
      * Has {@code writing} write a response, and {@code sending} send it, on the event loop. Until a large one is sent, the client
      * gets no further ones. Other brokers need no such limit: they call for many clients, which would wait for each other.

@@ -27,15 +27,7 @@ import java.util.Set;
 import java.util.function.Function;
 
 /** AlterConfigs, which replaces all configs of a topic, broker or group, and IncrementalAlterConfigs, which changes some. */
-final class AlterConfigsApi {
-    private final ConfigViews configs;
-    private final String brokerId;
-
-    AlterConfigsApi(ConfigViews configs, int brokerId) {
-        this.brokerId = Integer.toString(brokerId);
-        this.configs = configs;
-    }
-
+record AlterConfigsApi(ConfigViews configs, String brokerId) {
     void addTo(KafkaHandlers handlers) {
         handlers.with(
                         KafkaApi.ALTER_CONFIGS,

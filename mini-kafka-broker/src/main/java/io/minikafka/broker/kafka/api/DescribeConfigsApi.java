@@ -1,5 +1,7 @@
 package io.minikafka.broker.kafka.api;
 
+import static io.minikafka.broker.kafka.Messages.each;
+
 import io.minikafka.broker.connection.Cost;
 import io.minikafka.broker.handler.LogLevels;
 import io.minikafka.broker.kafka.KafkaApi;
@@ -8,10 +10,10 @@ import io.minikafka.broker.kafka.KafkaHandlers;
 import io.minikafka.broker.metadata.GroupConfigs;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.network.Encryption;
+import io.minikafka.broker.network.SecurityProtocol;
 import io.minikafka.broker.request.BrokerAddresses;
 import io.minikafka.broker.request.Client;
 import io.minikafka.broker.security.Access;
-import io.minikafka.broker.security.Logins;
 import io.minikafka.broker.topic.config.ConfigSource;
 import io.minikafka.broker.topic.config.ConfigView;
 import io.minikafka.broker.topic.config.ConfigViews;
@@ -32,23 +34,10 @@ import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** DescribeConfigs: of topics, of groups, of all brokers, and of this broker and its loggers. */
-final class DescribeConfigsApi {
-    private final ConfigViews configs;
-    private final BrokerAddresses addresses;
-    private final String brokerId;
-    private final boolean hasLogins;
-
-    DescribeConfigsApi(ConfigViews configs, BrokerAddresses addresses, Optional<Logins> logins) {
-        this.configs = configs;
-        this.addresses = addresses;
-        this.brokerId = Integer.toString(addresses.brokerId());
-        this.hasLogins = logins.isPresent();
-    }
-
+record DescribeConfigsApi(ConfigViews configs, BrokerAddresses addresses, boolean hasLogins) {
     void addTo(KafkaHandlers handlers) {
         handlers.with(
                 KafkaApi.DESCRIBE_CONFIGS,
@@ -110,6 +99,7 @@ final class DescribeConfigsApi {
                     : configs.group(access, AclOperation.DESCRIBE_CONFIGS, resource.resourceName);
         }
         access.requireCluster(AclOperation.DESCRIBE_CONFIGS);
+        String brokerId = Integer.toString(addresses.brokerId());
         if (resource.resourceType == ConfigCodes.BROKER && resource.resourceName.equals(brokerId)) {
             return broker(client);
         }
@@ -148,7 +138,7 @@ final class DescribeConfigsApi {
 
     /** For a broker that was started without named listeners. */
     private Stream<ConfigView> listeners(Client client) {
-        String protocol = (hasLogins ? "SASL_" : "") + (Encryption.isOn(client.channel()) ? "SSL" : "PLAINTEXT");
+        SecurityProtocol protocol = SecurityProtocol.of(Encryption.isOn(client.channel()), hasLogins);
         Metadata.Broker own = addresses.own(client);
         String advertised = NetUtil.toSocketAddressString(own.host, own.port);
         String reached = client.channel().localAddress() instanceof InetSocketAddress local
@@ -202,20 +192,16 @@ final class DescribeConfigsApi {
         config.configType = ConfigCodes.type(entry);
         config.documentation = request.includeDocumentation ? entry.doc : null;
         if (request.includeSynonyms) {
-            config.synonyms = view.synonyms().stream()
-                    .filter(synonym -> synonym.source() != ConfigSource.DEFAULT
-                            || !synonym.value().isEmpty())
-                    .map(synonym -> synonym(synonym, entry))
+            List<ConfigView.Synonym> places = view.synonyms().stream()
+                    .filter(place -> place.source() != ConfigSource.DEFAULT
+                            || !place.value().isEmpty())
                     .toList();
+            config.synonyms = each(places, DescribeConfigsSynonym::new, (place, synonym) -> {
+                synonym.name = place.name();
+                synonym.value = entry.isSensitive() ? null : place.value();
+                synonym.source = ConfigCodes.source(place.source().wireName());
+            });
         }
         return config;
-    }
-
-    private static DescribeConfigsSynonym synonym(ConfigView.Synonym place, DescribeConfigs.Entry entry) {
-        DescribeConfigsSynonym synonym = new DescribeConfigsSynonym();
-        synonym.name = place.name();
-        synonym.value = entry.isSensitive() ? null : place.value();
-        synonym.source = ConfigCodes.source(place.source().wireName());
-        return synonym;
     }
 }

@@ -89,8 +89,8 @@ public final class KafkaService implements ProtocolService {
         new DeleteTopicsApi(topics).addTo(handlers);
         new DeleteRecordsApi(configs).addTo(handlers);
         TopicPartitionsApi.addTo(handlers);
-        new DescribeConfigsApi(configs, addresses, logins).addTo(handlers);
-        new AlterConfigsApi(configs, brokerId).addTo(handlers);
+        new DescribeConfigsApi(configs, addresses, logins.isPresent()).addTo(handlers);
+        new AlterConfigsApi(configs, Integer.toString(brokerId)).addTo(handlers);
         new ConfigResourcesApi(topics, configs, brokerId).addTo(handlers);
         new ClusterApi(addresses).addTo(handlers);
         new QuorumApi(addresses).addTo(handlers);
