@@ -4,6 +4,7 @@ import io.minikafka.broker.connection.Cost;
 import io.minikafka.broker.health.OncePerMinute;
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.request.Client;
+import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.Exchange;
 import io.minikafka.broker.request.RedactedJson;
 import io.minikafka.broker.request.RequestLog;
@@ -67,8 +68,7 @@ public final class KafkaCall<R> implements Responder<R> {
     /** The leader that a failure names, with its address for this client. On any thread. */
     public Optional<CurrentLeader> leaderIn(BrokerException failure) {
         return failure.currentLeader()
-                .flatMap(leader ->
-                        connection.dispatcher().forwarding().addresses().leader(leader, client()));
+                .flatMap(leader -> dispatcher().forwarding().addresses().leader(leader, client()));
     }
 
     /**
@@ -131,8 +131,7 @@ public final class KafkaCall<R> implements Responder<R> {
         } else {
             served.releaseAttachment();
         }
-        connection
-                .dispatcher()
+        dispatcher()
                 .run(
                         sender,
                         request,
@@ -180,6 +179,11 @@ public final class KafkaCall<R> implements Responder<R> {
     /** Closes the connection once all answers are sent. */
     public void hangUp() {
         connection.hangUp();
+    }
+
+    /** What all requests pass, for its statistics and the audit log. */
+    public Dispatcher dispatcher() {
+        return connection.dispatcher();
     }
 
     /** The exchange, for code that serves all protocols. */
@@ -251,13 +255,13 @@ public final class KafkaCall<R> implements Responder<R> {
 
     /** As {@link #replyWith}, for a response that may be large: it is made and written where that does not delay others. */
     public <T> void replyOffloadedWith(CompletableFuture<T> future, Function<T, R> translation) {
-        connection.dispatcher().offload().replyWith(exchange, future, translation.andThen(this::written));
+        dispatcher().offload().replyWith(exchange, future, translation.andThen(this::written));
     }
 
     /** Takes over the regions, and answers with what {@code conversion} makes of them where that does not delay others. */
     public void replyConverted(
             Cost cost, R answer, List<LogRegion> regions, UnaryOperator<List<LogRegion>> conversion) {
-        connection.dispatcher().offload().replyConverted(exchange, cost, answer, regions, conversion);
+        dispatcher().offload().replyConverted(exchange, cost, answer, regions, conversion);
     }
 
     public void fail(BrokerException failure) {
@@ -266,7 +270,7 @@ public final class KafkaCall<R> implements Responder<R> {
 
     /** Runs {@code work}, which answers the request: inline if its cost is low, or else on a thread where it does not delay others. */
     public void run(Cost cost, Runnable work) {
-        connection.dispatcher().offload().run(exchange, cost, work);
+        dispatcher().offload().run(exchange, cost, work);
     }
 
     /** The cost of work that takes a microsecond for each element of this request. */
@@ -284,9 +288,7 @@ public final class KafkaCall<R> implements Responder<R> {
      * translation}.
      */
     public <M extends ApiMessage> void ask(ApiMethod method, ApiRequest<M> request, Function<M, R> translation) {
-        connection
-                .dispatcher()
-                .handle(method, request, exchange.translated(result -> written(translation.apply(result))));
+        dispatcher().handle(method, request, exchange.translated(result -> written(translation.apply(result))));
     }
 
     /** What another thread answers is often large, so that it writes the answer, too. */

@@ -9,7 +9,6 @@ import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaHandlers;
 import io.minikafka.broker.metadata.TopicIds;
-import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.common.TopicPartition;
@@ -54,7 +53,7 @@ record OffsetCommitApi(GroupCoordinator groups, TopicRegistry topics) {
                 .with(
                         KafkaApi.OFFSET_DELETE,
                         OffsetDeleteRequest::new,
-                        (request, call) -> delete(request, call, handlers.dispatcher()),
+                        this::delete,
                         onlyError(OffsetDeleteResponse::new),
                         OffsetDeleteResponse::write);
     }
@@ -112,7 +111,7 @@ record OffsetCommitApi(GroupCoordinator groups, TopicRegistry topics) {
         return answer;
     }
 
-    private void delete(OffsetDeleteRequest request, KafkaCall<OffsetDeleteResponse> call, Dispatcher dispatcher) {
+    private void delete(OffsetDeleteRequest request, KafkaCall<OffsetDeleteResponse> call) {
         List<TopicPartition> partitions = request.topics.stream()
                 .flatMap(topic -> topic.partitions.stream()
                         .map(partition -> new TopicPartition(topic.name, partition.partitionIndex)))
@@ -121,7 +120,8 @@ record OffsetCommitApi(GroupCoordinator groups, TopicRegistry topics) {
         CompletableFuture<OffsetCommit.Result> outcome =
                 groups.deleteOffsets(access, new DeleteOffsets.Request(request.groupId, false, partitions));
         call.replyWith(
-                dispatcher.audited(access, "deleteOffsets", shown(request.groupId, partitions), outcome), result -> {
+                call.dispatcher().audited(access, "deleteOffsets", shown(request.groupId, partitions), outcome),
+                result -> {
                     OffsetDeleteResponse answer = new OffsetDeleteResponse();
                     answer.topics = each(
                             byTopic(result.partitions, deleted -> deleted.partition),

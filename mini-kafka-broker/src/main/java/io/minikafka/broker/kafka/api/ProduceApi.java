@@ -10,7 +10,6 @@ import io.minikafka.broker.records.BatchWriter;
 import io.minikafka.broker.records.PartitionWrites;
 import io.minikafka.broker.records.TransactionalWrites;
 import io.minikafka.broker.security.Access;
-import io.minikafka.broker.stats.RequestStats;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.broker.transaction.TransactionEntry;
@@ -45,16 +44,10 @@ public record ProduceApi(TopicRegistry topics, BatchWriter writer, TransactionEn
     private static final int ACKS_ALL = -1;
 
     public void addTo(KafkaHandlers handlers) {
-        RequestStats stats = handlers.dispatcher().requests();
-        handlers.with(
-                KafkaApi.PRODUCE,
-                ProduceRequest::new,
-                (request, call) -> produce(request, call, stats),
-                ProduceApi::failed,
-                ProduceResponse::write);
+        handlers.with(KafkaApi.PRODUCE, ProduceRequest::new, this::produce, ProduceApi::failed, ProduceResponse::write);
     }
 
-    private void produce(ProduceRequest request, KafkaCall<ProduceResponse> call, RequestStats stats) {
+    private void produce(ProduceRequest request, KafkaCall<ProduceResponse> call) {
         if (request.acks != 0 && request.acks != 1 && request.acks != ACKS_ALL) {
             throw BrokerException.ofElement(
                     ErrorCode.INVALID_REQUIRED_ACKS, "acks is " + request.acks + "; allowed: 0, 1 or -1 for all");
@@ -65,13 +58,7 @@ public record ProduceApi(TopicRegistry topics, BatchWriter writer, TransactionEn
                 ? TransactionalWrites.NONE
                 : new TransactionalWrites(call.client().access(), coordinator, request.transactionalId, version);
         int timeoutMs = Math.max(0, request.timeoutMs);
-        new PartitionWrites(
-                        writer,
-                        call.exchange(),
-                        transaction,
-                        request.acks,
-                        timeoutMs,
-                        new Writing(request, call, stats))
+        new PartitionWrites(writer, call.exchange(), transaction, request.acks, timeoutMs, new Writing(request, call))
                 .start();
     }
 
@@ -145,16 +132,14 @@ public record ProduceApi(TopicRegistry topics, BatchWriter writer, TransactionEn
     private final class Writing implements PartitionWrites.Request {
         private final ProduceRequest request;
         private final KafkaCall<ProduceResponse> call;
-        private final RequestStats stats;
         private final Access access;
         private ProduceResponse response; // its elements get their outcomes in place
         private NamedLeaders leaders = NamedLeaders.NONE;
         private int recordErrors; // in the response
 
-        Writing(ProduceRequest request, KafkaCall<ProduceResponse> call, RequestStats stats) {
+        Writing(ProduceRequest request, KafkaCall<ProduceResponse> call) {
             this.request = request;
             this.call = call;
-            this.stats = stats;
             this.access = call.client().access();
         }
 
@@ -173,7 +158,7 @@ public record ProduceApi(TopicRegistry topics, BatchWriter writer, TransactionEn
             response.nodeEndpoints = leaders.endpoints(ProduceApi::endpoint);
             if (batchingPauseMs > 0 && request.acks != 0 && BatchingPause.isDue(call.turn())) {
                 response.throttleTimeMs = batchingPauseMs;
-                stats.pausedForBatching();
+                call.dispatcher().requests().pausedForBatching();
             }
         }
 
