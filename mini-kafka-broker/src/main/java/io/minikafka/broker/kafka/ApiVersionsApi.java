@@ -1,5 +1,7 @@
 package io.minikafka.broker.kafka;
 
+import static io.minikafka.broker.kafka.Messages.each;
+
 import io.minikafka.broker.connection.ClientName;
 import io.minikafka.broker.connection.ListenerScope;
 import io.minikafka.broker.transaction.TransactionVersion;
@@ -9,6 +11,8 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.wire.message.ApiVersionsRequest;
 import io.minikafka.wire.message.ApiVersionsResponse;
+import io.minikafka.wire.message.ApiVersionsResponse.FinalizedFeatureKey;
+import io.minikafka.wire.message.ApiVersionsResponse.SupportedFeatureKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -90,30 +94,18 @@ public record ApiVersionsApi(int brokerId) {
         ApiVersionsResponse answer = new ApiVersionsResponse();
         answer.apiKeys = versions(scope);
         answer.finalizedFeaturesEpoch = FEATURES_EPOCH;
-        answer.supportedFeatures = new ArrayList<>();
-        answer.finalizedFeatures = new ArrayList<>();
-        FEATURES.forEach((name, version) -> {
-            answer.supportedFeatures.add(supported(name, version));
-            answer.finalizedFeatures.add(finalized(name, version));
+        answer.supportedFeatures = each(FEATURES, SupportedFeatureKey::new, (name, version, feature) -> {
+            feature.name = name;
+            // Clients before Kafka 3.9 cannot read 0 (KAFKA-17011).
+            feature.minVersion = name.equals(METADATA_VERSION) ? version.shortValue() : 1;
+            feature.maxVersion = version.shortValue();
+        });
+        answer.finalizedFeatures = each(FEATURES, FinalizedFeatureKey::new, (name, version, feature) -> {
+            feature.name = name;
+            feature.minVersionLevel = version.shortValue();
+            feature.maxVersionLevel = version.shortValue();
         });
         return answer;
-    }
-
-    private static ApiVersionsResponse.SupportedFeatureKey supported(String name, int version) {
-        ApiVersionsResponse.SupportedFeatureKey feature = new ApiVersionsResponse.SupportedFeatureKey();
-        feature.name = name;
-        // Clients before Kafka 3.9 cannot read 0 (KAFKA-17011).
-        feature.minVersion = (short) (name.equals(METADATA_VERSION) ? version : 1);
-        feature.maxVersion = (short) version;
-        return feature;
-    }
-
-    private static ApiVersionsResponse.FinalizedFeatureKey finalized(String name, int version) {
-        ApiVersionsResponse.FinalizedFeatureKey feature = new ApiVersionsResponse.FinalizedFeatureKey();
-        feature.name = name;
-        feature.minVersionLevel = (short) version;
-        feature.maxVersionLevel = (short) version;
-        return feature;
     }
 
     /** An answer with an error, which says all the same what the broker offers. */

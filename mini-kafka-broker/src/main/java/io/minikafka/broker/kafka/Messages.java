@@ -41,6 +41,15 @@ public final class Messages {
         return each(entries.entrySet(), empty, (entry, part) -> setter.set(entry.getKey(), entry.getValue(), part));
     }
 
+    /** The partitions that a request names topic by topic, in their order. */
+    public static <T> List<TopicPartition> partitions(
+            List<T> topics, Function<T, String> name, Function<T, int[]> numbers) {
+        return topics.stream()
+                .flatMap(topic -> Arrays.stream(numbers.apply(topic))
+                        .mapToObj(number -> new TopicPartition(name.apply(topic), number)))
+                .toList();
+    }
+
     /** Groups elements by the name of their topic, in the order in which the topics first occur. */
     public static <E> Map<String, List<E>> byTopic(List<E> elements, Function<E, TopicPartition> partition) {
         return elements.stream()

@@ -165,21 +165,17 @@ final class AclApi {
     private static DeleteAclsFilterResult deleted(AclFilter filter, List<Acl> acls) {
         DeleteAclsFilterResult result = new DeleteAclsFilterResult();
         result.errorMessage = null;
-        result.matchingAcls = acls.stream()
-                .filter(filter::matches)
-                .map(acl -> {
-                    DeleteAclsMatchingAcl match = new DeleteAclsMatchingAcl();
-                    match.errorMessage = null;
-                    match.resourceType = acl.type.code;
-                    match.resourceName = acl.name;
-                    match.patternType = acl.pattern.code;
-                    match.principal = acl.principal;
-                    match.host = acl.host;
-                    match.operation = acl.operation.code;
-                    match.permissionType = acl.permission.code;
-                    return match;
-                })
-                .toList();
+        List<Acl> matching = acls.stream().filter(filter::matches).toList();
+        result.matchingAcls = each(matching, DeleteAclsMatchingAcl::new, (acl, match) -> {
+            match.errorMessage = null;
+            match.resourceType = acl.type.code;
+            match.resourceName = acl.name;
+            match.patternType = acl.pattern.code;
+            match.principal = acl.principal;
+            match.host = acl.host;
+            match.operation = acl.operation.code;
+            match.permissionType = acl.permission.code;
+        });
         return result;
     }
 

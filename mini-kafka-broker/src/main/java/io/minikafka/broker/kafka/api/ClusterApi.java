@@ -1,6 +1,10 @@
 package io.minikafka.broker.kafka.api;
 
+import static io.minikafka.broker.kafka.Messages.each;
 import static io.minikafka.broker.kafka.Messages.onlyError;
+import static java.util.stream.Collectors.flatMapping;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toSet;
 
 import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
@@ -25,7 +29,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** DescribeCluster, and ListPartitionReassignments: which partitions move to other brokers. */
@@ -98,15 +101,12 @@ record ClusterApi(BrokerAddresses addresses) {
         call.client().access().requireCluster(AclOperation.DESCRIBE);
         Optional<Map<String, Set<Integer>>> asked = Optional.ofNullable(request.topics)
                 .map(topics -> topics.stream()
-                        .collect(Collectors.toMap(
+                        .collect(groupingBy(
                                 topic -> topic.name,
-                                topic -> Arrays.stream(topic.partitionIndexes)
-                                        .boxed()
-                                        .collect(Collectors.toSet()),
-                                (one, other) -> {
-                                    one.addAll(other);
-                                    return one;
-                                })));
+                                flatMapping(
+                                        topic -> Arrays.stream(topic.partitionIndexes)
+                                                .boxed(),
+                                        toSet()))));
         Optional<List<String>> names = asked.map(topics -> List.copyOf(topics.keySet()));
         call.ask(ApiMethod.METADATA, new Metadata.Request(names, false), cluster -> {
             ListPartitionReassignmentsResponse answer = new ListPartitionReassignmentsResponse();
@@ -125,18 +125,16 @@ record ClusterApi(BrokerAddresses addresses) {
     private static OngoingTopicReassignment reassignments(Metadata.Topic topic, Predicate<Metadata.Partition> asked) {
         OngoingTopicReassignment answer = new OngoingTopicReassignment();
         answer.name = topic.name;
-        answer.partitions = topic.partitions.stream()
+        List<Metadata.Partition> moving = topic.partitions.stream()
                 .filter(partition -> !partition.special.adding.isEmpty() || !partition.special.removing.isEmpty())
                 .filter(asked)
-                .map(partition -> {
-                    OngoingPartitionReassignment moving = new OngoingPartitionReassignment();
-                    moving.partitionIndex = partition.partition;
-                    moving.replicas = MetadataApi.ints(partition.replicas);
-                    moving.addingReplicas = MetadataApi.ints(partition.special.adding);
-                    moving.removingReplicas = MetadataApi.ints(partition.special.removing);
-                    return moving;
-                })
                 .toList();
+        answer.partitions = each(moving, OngoingPartitionReassignment::new, (partition, move) -> {
+            move.partitionIndex = partition.partition;
+            move.replicas = MetadataApi.ints(partition.replicas);
+            move.addingReplicas = MetadataApi.ints(partition.special.adding);
+            move.removingReplicas = MetadataApi.ints(partition.special.removing);
+        });
         return answer;
     }
 }

@@ -3,6 +3,7 @@ package io.minikafka.broker.kafka.api;
 import static io.minikafka.broker.kafka.Messages.byTopic;
 import static io.minikafka.broker.kafka.Messages.each;
 import static io.minikafka.broker.kafka.Messages.onlyError;
+import static io.minikafka.broker.kafka.Messages.partitions;
 
 import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
@@ -25,7 +26,6 @@ import io.minikafka.wire.message.ElectLeadersResponse.PartitionResult;
 import io.minikafka.wire.message.ElectLeadersResponse.ReplicaElectionResult;
 import io.minikafka.wire.message.UnregisterBrokerRequest;
 import io.minikafka.wire.message.UnregisterBrokerResponse;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -63,10 +63,7 @@ final class ClusterChangesApi {
         boolean unclean = request.electionType == UNCLEAN;
         List<TopicPartition> partitions = request.topicPartitions == null
                 ? List.of() // all that need it
-                : request.topicPartitions.stream()
-                        .flatMap(topic -> Arrays.stream(topic.partitions)
-                                .mapToObj(partition -> new TopicPartition(topic.topic, partition)))
-                        .toList();
+                : partitions(request.topicPartitions, topic -> topic.topic, topic -> topic.partitions);
         call.ask(
                 ApiMethod.ELECT_LEADERS,
                 new ElectLeaders.Request(partitions, /* preferred= */ !unclean, /* forwarded= */ false),

@@ -21,6 +21,7 @@ import io.minikafka.common.error.ErrorCode;
 import io.minikafka.wire.WireReader;
 import io.minikafka.wire.message.ConsumerGroupDescribeRequest;
 import io.minikafka.wire.message.ConsumerGroupDescribeResponse;
+import io.minikafka.wire.message.ConsumerGroupDescribeResponse.DescribedGroup;
 import io.minikafka.wire.message.ConsumerGroupHeartbeatRequest;
 import io.minikafka.wire.message.ConsumerGroupHeartbeatResponse;
 import java.util.ArrayList;
@@ -163,37 +164,33 @@ public record ConsumerGroupApi(GroupCoordinator groups, TopicRegistry topics, bo
         requireEnabled();
         call.replyOffloadedWith(groups.descriptions(call.client().access(), request.groupIds), described -> {
             ConsumerGroupDescribeResponse answer = new ConsumerGroupDescribeResponse();
-            answer.groups =
-                    described.stream().map(group -> describe(group, call)).toList();
-            if (request.includeAuthorizedOperations) {
-                answer.groups.stream()
-                        .filter(group -> group.errorCode == KafkaErrors.NONE)
-                        .forEach(group -> group.authorizedOperations =
-                                AuthorizedOperations.ofGroup(call.client().access(), group.groupId));
-            }
+            answer.groups = each(described, DescribedGroup::new, (group, part) -> {
+                describe(group, part, call);
+                if (request.includeAuthorizedOperations && part.errorCode == KafkaErrors.NONE) {
+                    part.authorizedOperations =
+                            AuthorizedOperations.ofGroup(call.client().access(), part.groupId);
+                }
+            });
             return answer;
         });
     }
 
-    private ConsumerGroupDescribeResponse.DescribedGroup describe(GroupDescription group, KafkaCall<?> call) {
-        var answer = new ConsumerGroupDescribeResponse.DescribedGroup();
+    private void describe(GroupDescription group, DescribedGroup answer, KafkaCall<?> call) {
         answer.groupId = group.group().groupId();
         if (group.refusal().isPresent()) {
-            return call.setError(answer, group.refusal());
-        }
-        if (group.group().state() == GroupState.DEAD || group.group().type() != GroupType.CONSUMER) {
+            call.setError(answer, group.refusal());
+        } else if (group.group().state() == GroupState.DEAD || group.group().type() != GroupType.CONSUMER) {
             answer.errorCode = call.code(ErrorCode.GROUP_ID_NOT_FOUND);
             answer.errorMessage = GroupAdminApi.notFound(group.group(), GroupType.CONSUMER);
-            return answer;
+        } else {
+            answer.groupState = group.group().state().kafkaName();
+            answer.groupEpoch = group.epoch();
+            answer.assignmentEpoch = group.epoch();
+            answer.assignorName = group.protocol();
+            answer.members = group.members().stream()
+                    .map(member -> describe(member, group.epoch()))
+                    .toList();
         }
-        answer.groupState = group.group().state().kafkaName();
-        answer.groupEpoch = group.epoch();
-        answer.assignmentEpoch = group.epoch();
-        answer.assignorName = group.protocol();
-        answer.members = group.members().stream()
-                .map(member -> describe(member, group.epoch()))
-                .toList();
-        return answer;
     }
 
     /** A member keeps its epoch while others move. Tools expect the group's epoch of all that need not move. */
@@ -228,7 +225,7 @@ public record ConsumerGroupApi(GroupCoordinator groups, TopicRegistry topics, bo
             KafkaCall<ConsumerGroupDescribeResponse> call,
             BrokerException failure) {
         ConsumerGroupDescribeResponse answer = new ConsumerGroupDescribeResponse();
-        answer.groups = each(request.groupIds, ConsumerGroupDescribeResponse.DescribedGroup::new, (id, group) -> {
+        answer.groups = each(request.groupIds, DescribedGroup::new, (id, group) -> {
             group.groupId = id;
             call.setError(group, failure);
         });

@@ -1,5 +1,7 @@
 package io.minikafka.broker.kafka.api;
 
+import static io.minikafka.broker.kafka.Messages.each;
+
 import io.minikafka.broker.connection.Cost;
 import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
@@ -7,12 +9,12 @@ import io.minikafka.broker.kafka.KafkaErrors;
 import io.minikafka.broker.kafka.KafkaHandlers;
 import io.minikafka.broker.metadata.TopicIds;
 import io.minikafka.broker.security.Access;
+import io.minikafka.broker.topic.config.ConfigView;
 import io.minikafka.broker.topic.config.ConfigViews;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.CreateTopics;
-import io.minikafka.common.api.DescribeConfigs;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.wire.WireReader;
@@ -111,20 +113,15 @@ record CreateTopicsApi(ConfigViews configs, ReplicaAssignments assignments) {
 
     private List<CreatableTopicConfigs> configsOf(Access access, String topic) {
         try {
-            return configs.topic(access, AclOperation.DESCRIBE_CONFIGS, topic).stream()
-                    .map(view -> config(view.entry()))
-                    .toList();
+            List<ConfigView> views = configs.topic(access, AclOperation.DESCRIBE_CONFIGS, topic);
+            return each(ConfigView.entries(views), CreatableTopicConfigs::new, (entry, config) -> {
+                config.name = entry.name;
+                config.value = entry.value;
+                config.readOnly = entry.readOnly;
+                config.configSource = ConfigCodes.source(entry);
+            });
         } catch (BrokerException e) { // somebody has already deleted it
             return List.of();
         }
-    }
-
-    private static CreatableTopicConfigs config(DescribeConfigs.Entry entry) {
-        CreatableTopicConfigs answer = new CreatableTopicConfigs();
-        answer.name = entry.name;
-        answer.value = entry.value;
-        answer.readOnly = entry.readOnly;
-        answer.configSource = ConfigCodes.source(entry);
-        return answer;
     }
 }

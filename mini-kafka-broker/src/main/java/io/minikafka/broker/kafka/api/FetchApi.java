@@ -18,7 +18,6 @@ import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.wire.message.FetchRequest;
-import io.minikafka.wire.message.FetchRequest.FetchTopic;
 import io.minikafka.wire.message.FetchResponse;
 import io.minikafka.wire.message.FetchResponse.FetchableTopicResponse;
 import io.minikafka.wire.message.FetchResponse.PartitionData;
@@ -77,8 +76,15 @@ public final class FetchApi {
         if (request.sessionEpoch > 0 || isOfSession(failure.code())) {
             response.errorCode = code;
         } else {
-            response.responses =
-                    request.topics.stream().map(topic -> failed(topic, code)).toList();
+            response.responses = each(request.topics, FetchableTopicResponse::new, (topic, answer) -> {
+                answer.topic = topic.topic;
+                answer.topicId = topic.topicId;
+                answer.partitions = each(topic.partitions, PartitionData::new, (asked, partition) -> {
+                    partition.partitionIndex = asked.partition;
+                    partition.errorCode = code;
+                    partition.highWatermark = -1;
+                });
+            });
         }
         return response;
     }
@@ -87,18 +93,6 @@ public final class FetchApi {
         return error == ErrorCode.FETCH_SESSION_ID_NOT_FOUND
                 || error == ErrorCode.INVALID_FETCH_SESSION_EPOCH
                 || error == ErrorCode.FETCH_SESSION_TOPIC_ID_ERROR;
-    }
-
-    private static FetchableTopicResponse failed(FetchTopic topic, short code) {
-        FetchableTopicResponse answer = new FetchableTopicResponse();
-        answer.topic = topic.topic;
-        answer.topicId = topic.topicId;
-        answer.partitions = each(topic.partitions, PartitionData::new, (asked, partition) -> {
-            partition.partitionIndex = asked.partition;
-            partition.errorCode = code;
-            partition.highWatermark = -1;
-        });
-        return answer;
     }
 
     private final class Attempt implements WaitingFetch.Attempt {

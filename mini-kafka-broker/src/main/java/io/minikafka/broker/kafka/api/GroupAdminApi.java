@@ -12,7 +12,6 @@ import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaErrors;
 import io.minikafka.broker.kafka.KafkaHandlers;
-import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.api.DeleteGroups;
 import io.minikafka.common.error.BrokerException;
@@ -56,7 +55,7 @@ public record GroupAdminApi(GroupCoordinator groups) {
                 .with(
                         KafkaApi.DELETE_GROUPS,
                         DeleteGroupsRequest::new,
-                        (request, call) -> delete(request, call, handlers.dispatcher()),
+                        this::delete,
                         GroupAdminApi::notDeleted,
                         DeleteGroupsResponse::write);
     }
@@ -65,12 +64,16 @@ public record GroupAdminApi(GroupCoordinator groups) {
         call.replyOffloadedWith(groups.listings(call.client().access()), listed -> {
             Set<GroupState> states = asked(request.statesFilter, GroupState.values(), GroupState::kafkaName);
             Set<GroupType> types = asked(request.typesFilter, GroupType.values(), GroupType::wireName);
-            ListGroupsResponse answer = new ListGroupsResponse();
-            answer.groups = listed.stream()
-                    .filter(group -> states.contains(group.state()))
-                    .filter(group -> types.contains(group.type()))
-                    .map(GroupAdminApi::listed)
+            List<GroupListing> matching = listed.stream()
+                    .filter(group -> states.contains(group.state()) && types.contains(group.type()))
                     .toList();
+            ListGroupsResponse answer = new ListGroupsResponse();
+            answer.groups = each(matching, ListedGroup::new, (group, part) -> {
+                part.groupId = group.groupId();
+                part.protocolType = group.protocolType();
+                part.groupState = group.state().kafkaName();
+                part.groupType = group.type().wireName();
+            });
             return answer;
         });
     }
@@ -82,53 +85,40 @@ public record GroupAdminApi(GroupCoordinator groups) {
                 .collect(Collectors.toSet());
     }
 
-    private static ListedGroup listed(GroupListing group) {
-        ListedGroup answer = new ListedGroup();
-        answer.groupId = group.groupId();
-        answer.protocolType = group.protocolType();
-        answer.groupState = group.state().kafkaName();
-        answer.groupType = group.type().wireName();
-        return answer;
-    }
-
     private void describe(DescribeGroupsRequest request, KafkaCall<DescribeGroupsResponse> call) {
         call.replyOffloadedWith(groups.descriptions(call.client().access(), request.groups), described -> {
             DescribeGroupsResponse answer = new DescribeGroupsResponse();
-            answer.groups =
-                    described.stream().map(group -> described(group, call)).toList();
-            if (request.includeAuthorizedOperations) {
-                answer.groups.stream()
-                        .filter(group -> group.errorCode == KafkaErrors.NONE)
-                        .forEach(group -> group.authorizedOperations =
-                                AuthorizedOperations.ofGroup(call.client().access(), group.groupId));
-            }
+            answer.groups = each(described, DescribedGroup::new, (group, part) -> {
+                describe(group, part, call);
+                if (request.includeAuthorizedOperations && part.errorCode == KafkaErrors.NONE) {
+                    part.authorizedOperations =
+                            AuthorizedOperations.ofGroup(call.client().access(), part.groupId);
+                }
+            });
             return answer;
         });
     }
 
     /** A group of the other protocol is unknown here, so that the client asks with ConsumerGroupDescribe. */
-    private static DescribedGroup described(GroupDescription group, KafkaCall<?> call) {
-        DescribedGroup answer = new DescribedGroup();
+    private static void describe(GroupDescription group, DescribedGroup answer, KafkaCall<?> call) {
         answer.groupId = group.group().groupId();
         if (group.refusal().isPresent()) {
-            return call.setError(answer, group.refusal());
-        }
-        if (group.group().state() == GroupState.DEAD || group.group().type() != GroupType.CLASSIC) {
+            call.setError(answer, group.refusal());
+        } else if (group.group().state() == GroupState.DEAD || group.group().type() != GroupType.CLASSIC) {
             answer.groupState = GroupState.DEAD.kafkaName();
             if (call.version() >= UNKNOWN_GROUP_IS_AN_ERROR) {
                 answer.errorCode = call.code(ErrorCode.GROUP_ID_NOT_FOUND);
                 answer.errorMessage = notFound(group.group(), GroupType.CLASSIC);
             }
-            return answer;
+        } else {
+            answer.groupState = group.group().state().kafkaName();
+            answer.protocolType = group.group().protocolType();
+            boolean isStable = group.group().state() == GroupState.STABLE;
+            answer.protocolData = isStable ? group.protocol() : "";
+            answer.members = group.members().stream()
+                    .map(member -> described(member, isStable))
+                    .toList();
         }
-        answer.groupState = group.group().state().kafkaName();
-        answer.protocolType = group.group().protocolType();
-        boolean isStable = group.group().state() == GroupState.STABLE;
-        answer.protocolData = isStable ? group.protocol() : "";
-        answer.members = group.members().stream()
-                .map(member -> described(member, isStable))
-                .toList();
-        return answer;
     }
 
     /** The message of GROUP_ID_NOT_FOUND in a description. It is Apache Kafka's, because tools print it and scripts look for it. */
@@ -161,12 +151,12 @@ public record GroupAdminApi(GroupCoordinator groups) {
         return answer;
     }
 
-    private void delete(DeleteGroupsRequest request, KafkaCall<DeleteGroupsResponse> call, Dispatcher dispatcher) {
+    private void delete(DeleteGroupsRequest request, KafkaCall<DeleteGroupsResponse> call) {
         DeleteGroups.Request delete =
                 new DeleteGroups.Request(request.groupsNames.stream().distinct().toList());
         Access access = call.client().access();
         call.replyWith(
-                dispatcher.audited(access, delete.method().wireName(), delete, groups.delete(access, delete)),
+                call.dispatcher().audited(access, delete.method().wireName(), delete, groups.delete(access, delete)),
                 result -> {
                     DeleteGroupsResponse answer = new DeleteGroupsResponse();
                     answer.results = result.groups.stream()

@@ -2,6 +2,7 @@ package io.minikafka.broker.kafka.api;
 
 import static io.minikafka.broker.kafka.Messages.byTopic;
 import static io.minikafka.broker.kafka.Messages.each;
+import static io.minikafka.broker.kafka.Messages.partitions;
 
 import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
@@ -11,7 +12,6 @@ import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.DescribeLogDirs;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.wire.message.DescribeLogDirsRequest;
-import io.minikafka.wire.message.DescribeLogDirsRequest.DescribableLogDirTopic;
 import io.minikafka.wire.message.DescribeLogDirsResponse;
 import io.minikafka.wire.message.DescribeLogDirsResponse.DescribeLogDirsPartition;
 import io.minikafka.wire.message.DescribeLogDirsResponse.DescribeLogDirsResult;
@@ -37,19 +37,9 @@ final class LogDirsApi {
     private static void describeLogDirs(DescribeLogDirsRequest request, KafkaCall<DescribeLogDirsResponse> call) {
         Optional<List<String>> topics = Optional.ofNullable(request.topics)
                 .map(list -> list.stream().map(topic -> topic.topic).distinct().toList());
-        Optional<Set<TopicPartition>> asked =
-                Optional.ofNullable(request.topics).map(LogDirsApi::partitions);
+        Optional<Set<TopicPartition>> asked = Optional.ofNullable(request.topics)
+                .map(list -> new HashSet<>(partitions(list, topic -> topic.topic, topic -> topic.partitions)));
         call.ask(ApiMethod.DESCRIBE_LOG_DIRS, new DescribeLogDirs.Request(topics), folder -> answer(folder, asked));
-    }
-
-    private static Set<TopicPartition> partitions(List<DescribableLogDirTopic> topics) {
-        Set<TopicPartition> partitions = new HashSet<>();
-        for (DescribableLogDirTopic topic : topics) {
-            for (int partition : topic.partitions) {
-                partitions.add(new TopicPartition(topic.topic, partition));
-            }
-        }
-        return partitions;
     }
 
     /** @param asked empty for all partitions; those that do not exist are left out of the answer */

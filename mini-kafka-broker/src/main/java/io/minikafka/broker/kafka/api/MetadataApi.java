@@ -107,20 +107,15 @@ record MetadataApi(TopicRegistry topics) {
         answer.topicId = topic.topicId.map(TopicIds::uuid).orElse(WireReader.ZERO_UUID);
         answer.errorCode = call.code(topic.error);
         answer.isInternal = topic.internal;
-        answer.partitions =
-                topic.partitions.stream().map(MetadataApi::partition).toList();
-        return answer;
-    }
-
-    private static MetadataResponsePartition partition(Metadata.Partition partition) {
-        MetadataResponsePartition answer = new MetadataResponsePartition();
-        answer.partitionIndex = partition.partition;
-        answer.errorCode = errorCode(partition);
-        answer.leaderId = partition.leader;
-        answer.leaderEpoch = partition.leaderEpoch;
-        answer.replicaNodes = ints(partition.replicas);
-        answer.isrNodes = ints(partition.isr);
-        answer.offlineReplicas = ints(partition.offlineReplicas);
+        answer.partitions = each(topic.partitions, MetadataResponsePartition::new, (partition, part) -> {
+            part.partitionIndex = partition.partition;
+            part.errorCode = errorCode(partition);
+            part.leaderId = partition.leader;
+            part.leaderEpoch = partition.leaderEpoch;
+            part.replicaNodes = ints(partition.replicas);
+            part.isrNodes = ints(partition.isr);
+            part.offlineReplicas = ints(partition.offlineReplicas);
+        });
         return answer;
     }
 

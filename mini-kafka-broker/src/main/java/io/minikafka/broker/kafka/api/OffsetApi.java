@@ -7,6 +7,7 @@ import io.minikafka.broker.kafka.FetchSession;
 import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaHandlers;
+import io.minikafka.broker.kafka.Messages.Setter;
 import io.minikafka.broker.log.EpochEnd;
 import io.minikafka.broker.log.segment.TimestampOffset;
 import io.minikafka.broker.records.OffsetLookup;
@@ -34,7 +35,6 @@ import io.minikafka.wire.message.OffsetForLeaderEpochResponse.OffsetForLeaderTop
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.BiFunction;
 
 /** ListOffsets and OffsetForLeaderEpoch: finds offsets by time, by place and by leader epoch. */
 record OffsetApi(OffsetLookup lookup) {
@@ -59,20 +59,15 @@ record OffsetApi(OffsetLookup lookup) {
                         KafkaApi.LIST_OFFSETS,
                         ListOffsetsRequest::new,
                         this::listOffsets,
-                        (request, call, failure) -> listed(request, (topic, asked) -> failed(asked, call, failure)),
+                        (request, call, failure) ->
+                                listed(request, (topic, asked, answer) -> answer.errorCode = call.code(failure.code())),
                         ListOffsetsResponse::write)
                 .with(
                         KafkaApi.OFFSET_FOR_LEADER_EPOCH,
                         OffsetForLeaderEpochRequest::new,
-                        (request, call) -> call.run(
-                                call.cost(),
-                                () -> call.reply(epochEnds(request, (topic, asked) -> epochEnd(topic, asked, call)))),
-                        (request, call, failure) -> epochEnds(request, (topic, asked) -> {
-                            EpochEndOffset answer = new EpochEndOffset();
-                            answer.partition = asked.partition;
-                            answer.errorCode = call.code(failure.code());
-                            return answer;
-                        }),
+                        (request, call) -> call.run(call.cost(), () -> findEpochEnds(request, call)),
+                        (request, call, failure) -> epochEnds(
+                                request, (topic, asked, answer) -> answer.errorCode = call.code(failure.code())),
                         OffsetForLeaderEpochResponse::write);
     }
 
@@ -90,7 +85,7 @@ record OffsetApi(OffsetLookup lookup) {
         Set<TopicPartition> repeated = Elements.repeated(request.topics.stream()
                 .flatMap(topic ->
                         topic.partitions.stream().map(asked -> new TopicPartition(topic.name, asked.partitionIndex))));
-        ListOffsetsResponse response = listed(request, (topic, asked) -> {
+        ListOffsetsResponse response = listed(request, (topic, asked, answer) -> {
             try {
                 TopicPartition id = new TopicPartition(topic.name, asked.partitionIndex);
                 if (repeated.contains(id)) {
@@ -100,19 +95,15 @@ record OffsetApi(OffsetLookup lookup) {
                 ReaderEpochs.check(partition, asked.currentLeaderEpoch);
                 checkTimestamp(asked.timestamp, call.version());
                 TimestampOffset found = find(partition, asked.timestamp, isolation, search);
-                ListOffsetsPartitionResponse answer = new ListOffsetsPartitionResponse();
-                answer.partitionIndex = asked.partitionIndex;
-                answer.offset = found.offset();
-                answer.timestamp = found.timestamp();
                 if (call.version() >= LEADER_EPOCHS && found.offset() >= 0) {
                     answer.leaderEpoch = partition.leaderEpochAt(found.offset());
                 }
-                return answer;
+                answer.offset = found.offset();
+                answer.timestamp = found.timestamp();
             } catch (BrokerException e) {
-                return failed(asked, call, e);
+                answer.errorCode = call.code(e.code());
             } catch (YieldException e) {
                 search.defer(e);
-                return new ListOffsetsPartitionResponse();
             }
         });
         search.yieldIfDeferred();
@@ -153,61 +144,51 @@ record OffsetApi(OffsetLookup lookup) {
                 .orElse(NOTHING);
     }
 
-    private static ListOffsetsPartitionResponse failed(
-            ListOffsetsPartition asked, KafkaCall<?> call, BrokerException failure) {
-        ListOffsetsPartitionResponse answer = new ListOffsetsPartitionResponse();
-        answer.partitionIndex = asked.partitionIndex;
-        answer.errorCode = call.code(failure.code());
-        return answer;
-    }
-
     private static ListOffsetsResponse listed(
             ListOffsetsRequest request,
-            BiFunction<ListOffsetsTopic, ListOffsetsPartition, ListOffsetsPartitionResponse> partition) {
+            Setter<ListOffsetsTopic, ListOffsetsPartition, ListOffsetsPartitionResponse> outcome) {
         ListOffsetsResponse response = new ListOffsetsResponse();
         response.topics = each(request.topics, ListOffsetsTopicResponse::new, (topic, answer) -> {
             answer.name = topic.name;
-            answer.partitions = topic.partitions.stream()
-                    .map(asked -> partition.apply(topic, asked))
-                    .toList();
+            answer.partitions = each(topic.partitions, ListOffsetsPartitionResponse::new, (asked, partition) -> {
+                partition.partitionIndex = asked.partitionIndex;
+                outcome.set(topic, asked, partition);
+            });
         });
         return response;
     }
 
     private static OffsetForLeaderEpochResponse epochEnds(
             OffsetForLeaderEpochRequest request,
-            BiFunction<OffsetForLeaderTopic, OffsetForLeaderPartition, EpochEndOffset> partition) {
+            Setter<OffsetForLeaderTopic, OffsetForLeaderPartition, EpochEndOffset> outcome) {
         OffsetForLeaderEpochResponse response = new OffsetForLeaderEpochResponse();
         response.topics = each(request.topics, OffsetForLeaderTopicResult::new, (topic, answer) -> {
             answer.topic = topic.topic;
-            answer.partitions = topic.partitions.stream()
-                    .map(asked -> partition.apply(topic, asked))
-                    .toList();
+            answer.partitions = each(topic.partitions, EpochEndOffset::new, (asked, partition) -> {
+                partition.partition = asked.partition;
+                outcome.set(topic, asked, partition);
+            });
         });
         return response;
     }
 
-    private EpochEndOffset epochEnd(OffsetForLeaderTopic topic, OffsetForLeaderPartition asked, KafkaCall<?> call) {
-        EpochEndOffset answer = new EpochEndOffset();
-        answer.partition = asked.partition;
-        try {
-            Partition partition = lookup.partition(
-                    call.client().access(),
-                    AclOperation.DESCRIBE,
-                    new TopicPartition(topic.topic, asked.partition),
-                    NO_ID);
-            ReaderEpochs.check(partition, asked.currentLeaderEpoch);
-            if (asked.leaderEpoch == partition.leaderEpoch()) {
-                answer.leaderEpoch = asked.leaderEpoch;
-                answer.endOffset = partition.highWatermark();
-            } else if (asked.leaderEpoch >= 0 && asked.leaderEpoch < partition.leaderEpoch()) {
-                EpochEnd end = partition.log().epochs().endOf(asked.leaderEpoch);
-                answer.leaderEpoch = end.epoch();
-                answer.endOffset = end.endOffset();
+    private void findEpochEnds(OffsetForLeaderEpochRequest request, KafkaCall<OffsetForLeaderEpochResponse> call) {
+        call.reply(epochEnds(request, (topic, asked, answer) -> {
+            try {
+                TopicPartition id = new TopicPartition(topic.topic, asked.partition);
+                Partition partition = lookup.partition(call.client().access(), AclOperation.DESCRIBE, id, NO_ID);
+                ReaderEpochs.check(partition, asked.currentLeaderEpoch);
+                if (asked.leaderEpoch == partition.leaderEpoch()) {
+                    answer.leaderEpoch = asked.leaderEpoch;
+                    answer.endOffset = partition.highWatermark();
+                } else if (asked.leaderEpoch >= 0 && asked.leaderEpoch < partition.leaderEpoch()) {
+                    EpochEnd end = partition.log().epochs().endOf(asked.leaderEpoch);
+                    answer.leaderEpoch = end.epoch();
+                    answer.endOffset = end.endOffset();
+                }
+            } catch (BrokerException e) {
+                answer.errorCode = call.code(e.code());
             }
-        } catch (BrokerException e) {
-            answer.errorCode = call.code(e.code());
-        }
-        return answer;
+        }));
     }
 }

@@ -2,6 +2,7 @@ package io.minikafka.broker.kafka.api;
 
 import static io.minikafka.broker.kafka.Messages.byTopic;
 import static io.minikafka.broker.kafka.Messages.each;
+import static io.minikafka.broker.kafka.Messages.partitions;
 
 import io.minikafka.broker.group.GroupCoordinator;
 import io.minikafka.broker.kafka.KafkaApi;
@@ -25,7 +26,6 @@ import io.minikafka.wire.message.OffsetFetchResponse.OffsetFetchResponsePartitio
 import io.minikafka.wire.message.OffsetFetchResponse.OffsetFetchResponseTopic;
 import io.minikafka.wire.message.OffsetFetchResponse.OffsetFetchResponseTopics;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,9 +56,7 @@ record OffsetFetchApi(GroupCoordinator groups, TopicRegistry topics) {
     private void fetch(OffsetFetchRequest request, KafkaCall<OffsetFetchResponse> call) {
         if (call.version() < SEVERAL_GROUPS) {
             Optional<List<TopicPartition>> asked = Optional.ofNullable(request.topics)
-                    .map(asIs -> asIs.stream()
-                            .flatMap(topic -> partitions(topic.name, topic.partitionIndexes).stream())
-                            .toList());
+                    .map(asIs -> partitions(asIs, topic -> topic.name, topic -> topic.partitionIndexes));
             OffsetFetch.Request fetch = new OffsetFetch.Request(request.groupId, asked, request.requireStable);
             call.replyOffloadedWith(groups.fetch(call.client().access(), fetch), result -> fetched(result, call));
             return;
@@ -72,12 +70,6 @@ record OffsetFetchApi(GroupCoordinator groups, TopicRegistry topics) {
                     answer.groups = fetched.stream().map(Supplier::get).toList();
                     return answer;
                 });
-    }
-
-    private static List<TopicPartition> partitions(String topic, int[] indexes) {
-        return Arrays.stream(indexes)
-                .mapToObj(index -> new TopicPartition(topic, index))
-                .toList();
     }
 
     private static OffsetFetchResponse fetched(OffsetFetch.Result result, KafkaCall<?> call) {
@@ -107,9 +99,13 @@ record OffsetFetchApi(GroupCoordinator groups, TopicRegistry topics) {
             for (OffsetFetchRequestTopics topic : asIs) {
                 Optional<String> name =
                         call.version() >= TOPIC_IDS ? topics.topicName(topic.topicId) : Optional.of(topic.name);
-                name.ifPresentOrElse(
-                        known -> partitions.addAll(partitions(known, topic.partitionIndexes)),
-                        () -> unknown.add(unknown(topic, call)));
+                if (name.isEmpty()) {
+                    unknown.add(unknown(topic, call));
+                    continue;
+                }
+                for (int index : topic.partitionIndexes) {
+                    partitions.add(new TopicPartition(name.get(), index));
+                }
             }
             return partitions;
         });
@@ -174,11 +170,11 @@ record OffsetFetchApi(GroupCoordinator groups, TopicRegistry topics) {
         } else if (call.version() >= GROUP_ERROR) {
             answer.errorCode = code;
         } else {
-            List<OffsetFetch.Committed> none = request.topics.stream()
-                    .flatMap(topic -> partitions(topic.name, topic.partitionIndexes).stream())
-                    .map(partition -> new OffsetFetch.Committed(
-                            partition, Optional.empty(), -1, "", Optional.of(RpcError.of(failure))))
-                    .toList();
+            List<OffsetFetch.Committed> none =
+                    partitions(request.topics, topic -> topic.name, topic -> topic.partitionIndexes).stream()
+                            .map(partition -> new OffsetFetch.Committed(
+                                    partition, Optional.empty(), -1, "", Optional.of(RpcError.of(failure))))
+                            .toList();
             return fetched(new OffsetFetch.Result(none), call);
         }
         return answer;

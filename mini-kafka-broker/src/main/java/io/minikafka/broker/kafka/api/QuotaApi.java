@@ -191,17 +191,12 @@ final class QuotaApi {
                 outcomes, (entry, error) -> new AlterQuotas.Outcome(Optional.of(error)), (entry, outcome) -> {
                     AlterClientQuotasResponse.EntryData result = new AlterClientQuotasResponse.EntryData();
                     call.setError(result, outcome.error);
-                    result.entity =
-                            entry.entity.stream().map(QuotaApi::answered).toList();
+                    result.entity = each(entry.entity, AlterClientQuotasResponse.EntityData::new, (asked, entity) -> {
+                        entity.entityType = asked.entityType;
+                        entity.entityName = asked.entityName;
+                    });
                     return result;
                 });
         return answer;
-    }
-
-    private static AlterClientQuotasResponse.EntityData answered(AlterClientQuotasRequest.EntityData entity) {
-        AlterClientQuotasResponse.EntityData result = new AlterClientQuotasResponse.EntityData();
-        result.entityType = entity.entityType;
-        result.entityName = entity.entityName;
-        return result;
     }
 }

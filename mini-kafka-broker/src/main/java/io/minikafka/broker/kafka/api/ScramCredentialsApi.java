@@ -1,5 +1,6 @@
 package io.minikafka.broker.kafka.api;
 
+import static io.minikafka.broker.kafka.Messages.each;
 import static io.minikafka.broker.kafka.Messages.onlyError;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
@@ -11,8 +12,10 @@ import io.minikafka.broker.kafka.KafkaHandlers;
 import io.minikafka.common.api.AlterScramCredentials;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.DescribeUsers;
+import io.minikafka.common.api.NamedOutcome;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.RpcError;
 import io.minikafka.common.sasl.ScramMechanism;
 import io.minikafka.wire.message.AlterUserScramCredentialsRequest;
 import io.minikafka.wire.message.AlterUserScramCredentialsRequest.ScramCredentialUpsertion;
@@ -22,10 +25,10 @@ import io.minikafka.wire.message.DescribeUserScramCredentialsRequest;
 import io.minikafka.wire.message.DescribeUserScramCredentialsResponse;
 import io.minikafka.wire.message.DescribeUserScramCredentialsResponse.CredentialInfo;
 import io.minikafka.wire.message.DescribeUserScramCredentialsResponse.DescribeUserScramCredentialsResult;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -50,13 +53,7 @@ final class ScramCredentialsApi {
                         (request, call) -> call.ask(
                                 ApiMethod.ALTER_SCRAM_CREDENTIALS,
                                 new AlterScramCredentials.Request(users(request)),
-                                altered -> answer(altered.users.stream()
-                                        .map(user -> result(
-                                                user.name,
-                                                call.code(user.error),
-                                                user.error
-                                                        .map(error -> error.message)
-                                                        .orElse(null))))),
+                                altered -> answer(altered.users, call)),
                         ScramCredentialsApi::failed,
                         AlterUserScramCredentialsResponse::write);
     }
@@ -72,36 +69,23 @@ final class ScramCredentialsApi {
         }
         DescribeUserScramCredentialsResponse answer = new DescribeUserScramCredentialsResponse();
         answer.errorMessage = null;
-        answer.results = new ArrayList<>();
-        asked.forEach((name, times) -> answer.results.add(describe(name, times, users.get(name), call)));
+        answer.results = each(asked, DescribeUserScramCredentialsResult::new, (name, times, result) -> {
+            result.user = name;
+            result.errorMessage = null;
+            if (times > 1) {
+                result.errorCode = call.code(ErrorCode.DUPLICATE_RESOURCE);
+                result.errorMessage = "the request names user " + name + " " + times + " times";
+            } else if (!users.containsKey(name)) {
+                result.errorCode = call.code(ErrorCode.RESOURCE_NOT_FOUND);
+                result.errorMessage = "there is no user " + name;
+            } else {
+                result.credentialInfos = each(users.get(name).credentials, CredentialInfo::new, (credential, info) -> {
+                    info.mechanism = ScramMechanism.of(credential.mechanism).orElseThrow().code;
+                    info.iterations = credential.iterations;
+                });
+            }
+        });
         return answer;
-    }
-
-    /** @param user null if there is none */
-    private static DescribeUserScramCredentialsResult describe(
-            String name, int times, DescribeUsers.User user, KafkaCall<?> call) {
-        DescribeUserScramCredentialsResult result = new DescribeUserScramCredentialsResult();
-        result.user = name;
-        result.errorMessage = null;
-        if (times > 1) {
-            result.errorCode = call.code(ErrorCode.DUPLICATE_RESOURCE);
-            result.errorMessage = "the request names user " + name + " " + times + " times";
-        } else if (user == null) {
-            result.errorCode = call.code(ErrorCode.RESOURCE_NOT_FOUND);
-            result.errorMessage = "there is no user " + name;
-        } else {
-            result.credentialInfos = user.credentials.stream()
-                    .map(ScramCredentialsApi::credential)
-                    .toList();
-        }
-        return result;
-    }
-
-    private static CredentialInfo credential(DescribeUsers.Credential credential) {
-        CredentialInfo info = new CredentialInfo();
-        info.mechanism = ScramMechanism.of(credential.mechanism).orElseThrow().code;
-        info.iterations = credential.iterations;
-        return info;
     }
 
     /** The changes of each user. */
@@ -139,21 +123,16 @@ final class ScramCredentialsApi {
 
     private static AlterUserScramCredentialsResponse failed(
             AlterUserScramCredentialsRequest request, KafkaCall<?> call, BrokerException failure) {
-        short code = call.code(failure.code());
-        return answer(names(request).map(name -> result(name, code, failure.getMessage())));
+        Optional<RpcError> error = Optional.of(RpcError.of(failure));
+        return answer(names(request).map(name -> new NamedOutcome(name, error)).toList(), call);
     }
 
-    private static AlterUserScramCredentialsResponse answer(Stream<AlterUserScramCredentialsResult> results) {
+    private static AlterUserScramCredentialsResponse answer(List<NamedOutcome> users, KafkaCall<?> call) {
         AlterUserScramCredentialsResponse answer = new AlterUserScramCredentialsResponse();
-        answer.results = results.toList();
+        answer.results = each(users, AlterUserScramCredentialsResult::new, (user, result) -> {
+            result.user = user.name;
+            call.setError(result, user.error);
+        });
         return answer;
-    }
-
-    private static AlterUserScramCredentialsResult result(String name, short code, String message) {
-        AlterUserScramCredentialsResult result = new AlterUserScramCredentialsResult();
-        result.user = name;
-        result.errorCode = code;
-        result.errorMessage = message;
-        return result;
     }
 }

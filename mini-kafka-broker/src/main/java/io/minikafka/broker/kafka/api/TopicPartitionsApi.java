@@ -74,7 +74,7 @@ final class TopicPartitionsApi {
     }
 
     private static int limit(DescribeTopicPartitionsRequest request) {
-        return Math.min(Math.max(request.responsePartitionLimit, 1), MAX_PARTITIONS);
+        return Math.clamp(request.responsePartitionLimit, 1, MAX_PARTITIONS);
     }
 
     /**
@@ -123,24 +123,19 @@ final class TopicPartitionsApi {
         answer.topicId = topic.topicId.map(TopicIds::uuid).orElse(WireReader.ZERO_UUID);
         answer.errorCode = call.code(topic.error);
         answer.isInternal = topic.internal;
-        answer.partitions =
-                partitions.stream().map(TopicPartitionsApi::partition).toList();
+        answer.partitions = each(partitions, DescribeTopicPartitionsResponsePartition::new, (partition, part) -> {
+            part.partitionIndex = partition.partition;
+            part.errorCode = MetadataApi.errorCode(partition);
+            part.leaderId = partition.leader;
+            part.leaderEpoch = partition.leaderEpoch;
+            part.replicaNodes = MetadataApi.ints(partition.replicas);
+            part.isrNodes = MetadataApi.ints(partition.isr);
+            part.offlineReplicas = MetadataApi.ints(partition.offlineReplicas);
+            part.eligibleLeaderReplicas = MetadataApi.ints(partition.special.eligibleLeaders);
+            part.lastKnownElr = MetadataApi.ints(partition.special.lastEligibleLeaders);
+        });
         answer.topicAuthorizedOperations =
                 AuthorizedOperations.ofTopic(call.client().access(), topic.name);
-        return answer;
-    }
-
-    private static DescribeTopicPartitionsResponsePartition partition(Metadata.Partition partition) {
-        DescribeTopicPartitionsResponsePartition answer = new DescribeTopicPartitionsResponsePartition();
-        answer.partitionIndex = partition.partition;
-        answer.errorCode = MetadataApi.errorCode(partition);
-        answer.leaderId = partition.leader;
-        answer.leaderEpoch = partition.leaderEpoch;
-        answer.replicaNodes = MetadataApi.ints(partition.replicas);
-        answer.isrNodes = MetadataApi.ints(partition.isr);
-        answer.offlineReplicas = MetadataApi.ints(partition.offlineReplicas);
-        answer.eligibleLeaderReplicas = MetadataApi.ints(partition.special.eligibleLeaders);
-        answer.lastKnownElr = MetadataApi.ints(partition.special.lastEligibleLeaders);
         return answer;
     }
 

@@ -2,6 +2,7 @@ package io.minikafka.broker.kafka.api;
 
 import static io.minikafka.broker.kafka.Messages.each;
 import static io.minikafka.broker.kafka.Messages.onlyError;
+import static io.minikafka.broker.kafka.Messages.partitions;
 
 import com.google.re2j.Pattern;
 import io.minikafka.broker.group.model.ClientRegex;
@@ -32,7 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** ListTransactions, DescribeTransactions and DescribeProducers: what {@code kafka-transactions.sh} shows. */
@@ -58,8 +59,7 @@ record TransactionAdminApi(TransactionCoordinator coordinator) {
                         KafkaApi.DESCRIBE_PRODUCERS,
                         DescribeProducersRequest::new,
                         TransactionAdminApi::describeProducers,
-                        (request, call, failure) ->
-                                producers(request, () -> call.setError(new PartitionResponse(), failure)),
+                        (request, call, failure) -> producers(request, partition -> call.setError(partition, failure)),
                         DescribeProducersResponse::write);
     }
 
@@ -145,35 +145,29 @@ record TransactionAdminApi(TransactionCoordinator coordinator) {
     }
 
     private static void describeProducers(DescribeProducersRequest request, KafkaCall<DescribeProducersResponse> call) {
-        List<TopicPartition> asked = request.topics.stream()
-                .flatMap(topic ->
-                        Arrays.stream(topic.partitionIndexes).mapToObj(index -> new TopicPartition(topic.name, index)))
-                .toList();
+        List<TopicPartition> asked = partitions(request.topics, topic -> topic.name, topic -> topic.partitionIndexes);
         call.ask(ApiMethod.DESCRIBE_PRODUCERS, new DescribeProducers.Request(asked), described -> {
             Iterator<DescribeProducers.Partition> next = described.partitions.iterator();
-            return producers(request, () -> producers(next.next(), call));
+            return producers(request, partition -> setProducers(next.next(), partition, call));
         });
     }
 
-    /** @param partition makes the answer for each partition, in the order of the request */
+    /** @param outcome completes the answer for each partition, in the order of the request */
     private static DescribeProducersResponse producers(
-            DescribeProducersRequest request, Supplier<PartitionResponse> partition) {
+            DescribeProducersRequest request, Consumer<PartitionResponse> outcome) {
         DescribeProducersResponse answer = new DescribeProducersResponse();
         answer.topics = each(request.topics, TopicResponse::new, (asked, topic) -> {
             topic.name = asked.name;
-            topic.partitions = Arrays.stream(asked.partitionIndexes)
-                    .mapToObj(index -> {
-                        PartitionResponse element = partition.get();
-                        element.partitionIndex = index;
-                        return element;
-                    })
-                    .toList();
+            topic.partitions = each(asked.partitionIndexes, PartitionResponse::new, (index, partition) -> {
+                partition.partitionIndex = index;
+                outcome.accept(partition);
+            });
         });
         return answer;
     }
 
-    private static PartitionResponse producers(DescribeProducers.Partition described, KafkaCall<?> call) {
-        PartitionResponse answer = new PartitionResponse();
+    private static void setProducers(
+            DescribeProducers.Partition described, PartitionResponse answer, KafkaCall<?> call) {
         call.setError(answer, described.error);
         answer.activeProducers = each(described.producers, ProducerState::new, (producer, state) -> {
             state.producerId = producer.producerId;
@@ -183,6 +177,5 @@ record TransactionAdminApi(TransactionCoordinator coordinator) {
             state.coordinatorEpoch = producer.coordinatorEpoch;
             state.currentTxnStartOffset = producer.currentTxnStartOffset;
         });
-        return answer;
     }
 }

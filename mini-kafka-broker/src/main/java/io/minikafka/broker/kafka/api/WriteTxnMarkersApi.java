@@ -6,7 +6,6 @@ import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaErrors;
 import io.minikafka.broker.kafka.KafkaHandlers;
-import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.TopicRegistry;
@@ -18,7 +17,6 @@ import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.wire.message.WriteTxnMarkersRequest;
-import io.minikafka.wire.message.WriteTxnMarkersRequest.WritableTxnMarkerTopic;
 import io.minikafka.wire.message.WriteTxnMarkersResponse;
 import io.minikafka.wire.message.WriteTxnMarkersResponse.WritableTxnMarkerPartitionResult;
 import io.minikafka.wire.message.WriteTxnMarkersResponse.WritableTxnMarkerResult;
@@ -36,12 +34,12 @@ record WriteTxnMarkersApi(TransactionEntry coordinators, TopicRegistry topics) {
         handlers.with(
                 KafkaApi.WRITE_TXN_MARKERS,
                 WriteTxnMarkersRequest::new,
-                (request, call) -> abort(request, call, handlers.dispatcher()),
+                this::abort,
                 (request, call, failure) -> written(request, call.code(failure.code())),
                 WriteTxnMarkersResponse::write);
     }
 
-    private void abort(WriteTxnMarkersRequest request, KafkaCall<WriteTxnMarkersResponse> call, Dispatcher dispatcher) {
+    private void abort(WriteTxnMarkersRequest request, KafkaCall<WriteTxnMarkersResponse> call) {
         AbortTransaction.Hanging asked = hanging(request);
         Access access = call.client().access();
         int count = topics.partitionCount(
@@ -61,7 +59,7 @@ record WriteTxnMarkersApi(TransactionEntry coordinators, TopicRegistry topics) {
                 CompletableFuture<AbortTransaction.Result> outcome =
                         byCoordinator.thenApply(done -> new AbortTransaction.Result());
                 call.exchange()
-                        .replyWith(dispatcher
+                        .replyWith(call.dispatcher()
                                 .audited(access, abort.method().wireName(), abort, outcome)
                                 .thenApply(aborted -> written(request, KafkaErrors.NONE)));
             }
@@ -99,19 +97,15 @@ record WriteTxnMarkersApi(TransactionEntry coordinators, TopicRegistry topics) {
         WriteTxnMarkersResponse answer = new WriteTxnMarkersResponse();
         answer.markers = each(request.markers, WritableTxnMarkerResult::new, (marker, result) -> {
             result.producerId = marker.producerId;
-            result.topics =
-                    marker.topics.stream().map(topic -> written(topic, code)).toList();
+            result.topics = each(marker.topics, WritableTxnMarkerTopicResult::new, (asked, topic) -> {
+                topic.name = asked.name;
+                topic.partitions =
+                        each(asked.partitionIndexes, WritableTxnMarkerPartitionResult::new, (index, partition) -> {
+                            partition.partitionIndex = index;
+                            partition.errorCode = code;
+                        });
+            });
         });
         return answer;
-    }
-
-    private static WritableTxnMarkerTopicResult written(WritableTxnMarkerTopic topic, short code) {
-        WritableTxnMarkerTopicResult result = new WritableTxnMarkerTopicResult();
-        result.name = topic.name;
-        result.partitions = each(topic.partitionIndexes, WritableTxnMarkerPartitionResult::new, (index, partition) -> {
-            partition.partitionIndex = index;
-            partition.errorCode = code;
-        });
-        return result;
     }
 }
