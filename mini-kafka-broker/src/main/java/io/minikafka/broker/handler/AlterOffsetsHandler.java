@@ -10,6 +10,7 @@ import io.minikafka.broker.group.offsets.OffsetMove;
 import io.minikafka.broker.log.segment.TimestampOffset;
 import io.minikafka.broker.records.OffsetLookup;
 import io.minikafka.broker.records.OffsetSearch;
+import io.minikafka.broker.request.EachElement;
 import io.minikafka.broker.request.Exchange;
 import io.minikafka.broker.request.Handler;
 import io.minikafka.broker.request.Offload;
@@ -21,8 +22,6 @@ import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.api.AlterOffsets;
 import io.minikafka.common.api.AlterOffsets.Moved;
 import io.minikafka.common.api.OffsetTarget;
-import io.minikafka.common.error.BrokerException;
-import io.minikafka.common.rpc.RpcError;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -63,12 +62,10 @@ public record AlterOffsetsHandler(OffsetLookup lookup, LeaderOffsets others, Gro
     }
 
     private CompletableFuture<OffsetMove> find(Access access, AlterOffsets.Partition asked, OffsetSearch search) {
-        try {
+        return EachElement.attempt(() -> {
             access.require(AclOperation.READ, ResourceType.TOPIC, asked.partition.topic());
             return others.find(asked).orElseGet(() -> CompletableFuture.completedFuture(move(access, asked, search)));
-        } catch (BrokerException e) {
-            return CompletableFuture.failedFuture(e);
-        }
+        });
     }
 
     /** @param found all of them completed */
@@ -81,8 +78,8 @@ public record AlterOffsetsHandler(OffsetLookup lookup, LeaderOffsets others, Gro
                 moves.add(found.get(i).join());
                 refused.add(Optional.empty());
             } catch (CompletionException e) {
-                Optional<RpcError> error = Optional.of(RpcError.of(BrokerException.of(e)));
-                refused.add(Optional.of(new Moved(request.partitions.get(i).partition, -1, -1, error)));
+                refused.add(
+                        Optional.of(new Moved(request.partitions.get(i).partition, -1, -1, TopicHandlers.error(e))));
             }
         }
         Function<Boolean, CompletableFuture<AlterOffsets.Result>> run = dryRun -> commit(access, request, dryRun, moves)

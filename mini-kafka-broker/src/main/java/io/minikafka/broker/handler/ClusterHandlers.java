@@ -7,6 +7,7 @@ import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.Exchange;
 import io.minikafka.broker.request.Handler;
 import io.minikafka.broker.request.HandlerSet;
+import io.minikafka.broker.request.Offload;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.ApiVersions;
 import io.minikafka.common.api.DescribeBroker;
@@ -20,15 +21,13 @@ public record ClusterHandlers(BrokerIdentity identity, CoordinatorFinder coordin
 
     @Override
     public void addTo(Dispatcher dispatcher) {
-        Handler<DescribeBroker.Request, DescribeBroker.Result> describeBroker = (request, exchange) -> dispatcher
-                .offload()
-                .run(
-                        exchange,
-                        Cost.HIGH,
-                        () -> exchange.reply(description.now(exchange.client().access())));
-        Handler<RpcDiscover.Request, RpcDiscover.Result> discover = (request, exchange) -> dispatcher
-                .offload()
-                .run(exchange, Cost.HIGH, () -> exchange.reply(new RpcDiscover.Result(OpenRpc.read())));
+        Offload offload = dispatcher.offload();
+        Handler<DescribeBroker.Request, DescribeBroker.Result> describeBroker = (request, exchange) -> offload.run(
+                exchange,
+                Cost.HIGH,
+                () -> exchange.reply(description.now(exchange.client().access())));
+        Handler<RpcDiscover.Request, RpcDiscover.Result> discover = (request, exchange) ->
+                offload.run(exchange, Cost.HIGH, () -> exchange.reply(new RpcDiscover.Result(OpenRpc.read())));
         dispatcher
                 .with(ApiMethod.API_VERSIONS, this::apiVersions)
                 .with(ApiMethod.RPC_DISCOVER, discover)

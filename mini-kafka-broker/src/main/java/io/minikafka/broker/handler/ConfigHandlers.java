@@ -83,12 +83,10 @@ public record ConfigHandlers(
         if (!broker.loggers) {
             return brokerChanges.alterConfigs(access, broker.id, broker.set, Set.copyOf(broker.unset), mode);
         }
-        try {
+        return EachElement.attempt(() -> {
             levels.alter(access, broker, mode);
             return CompletableFuture.completedFuture(null);
-        } catch (BrokerException e) {
-            return CompletableFuture.failedFuture(e);
-        }
+        });
     }
 
     private void describeConfigs(DescribeConfigs.Request request, Exchange<DescribeConfigs.Result> exchange) {

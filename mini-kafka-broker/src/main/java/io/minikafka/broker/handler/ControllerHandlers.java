@@ -10,22 +10,15 @@ import io.minikafka.broker.request.Handler;
 import io.minikafka.broker.request.HandlerSet;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.ResourceType;
-import io.minikafka.common.api.AlterPartitions;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.ApiVersions;
 import io.minikafka.common.api.BrokerHeartbeat;
-import io.minikafka.common.api.ChangeMetadata;
 import io.minikafka.common.api.CheckLink;
 import io.minikafka.common.api.CheckRemoval;
 import io.minikafka.common.api.CheckStop;
 import io.minikafka.common.api.DescribeCluster;
 import io.minikafka.common.api.DescribeLinks;
-import io.minikafka.common.api.ElectLeaders;
 import io.minikafka.common.api.FollowMetadata;
-import io.minikafka.common.api.PartitionOutcomes;
-import io.minikafka.common.api.ReassignPartitions;
-import io.minikafka.common.api.RegisterBroker;
-import io.minikafka.common.api.RemoveBroker;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.concurrent.CompletableFuture;
@@ -36,20 +29,8 @@ public record ControllerHandlers(ClusterRequests requests) implements HandlerSet
     public void addTo(Dispatcher dispatcher) {
         Handler<DescribeCluster.Request, DescribeCluster.Result> describe = (request, exchange) -> exchange.replyWith(
                 requests.describe(request).thenApply(result -> forClient(result, exchange.client(), dispatcher)));
-        Handler<RegisterBroker.Request, RegisterBroker.Result> register =
-                (request, exchange) -> exchange.replyWith(requests.register(request));
         Handler<BrokerHeartbeat.Request, BrokerHeartbeat.Result> heartbeat = (request, exchange) ->
                 exchange.replyWith(requests.heartbeat(request, exchange.client().channel()));
-        Handler<AlterPartitions.Request, AlterPartitions.Result> alter =
-                (request, exchange) -> exchange.replyWith(requests.alterPartitions(request));
-        Handler<ChangeMetadata.Request, ChangeMetadata.Result> change =
-                (request, exchange) -> exchange.replyWith(requests.change(request));
-        Handler<ElectLeaders.Request, PartitionOutcomes> elect =
-                (request, exchange) -> exchange.replyWith(requests.electLeaders(request));
-        Handler<ReassignPartitions.Request, PartitionOutcomes> reassign =
-                (request, exchange) -> exchange.replyWith(requests.reassign(request));
-        Handler<RemoveBroker.Request, RemoveBroker.Result> remove =
-                (request, exchange) -> exchange.replyWith(requests.removeBroker(request));
         Handler<CheckStop.Request, CheckStop.Result> checkStop =
                 (request, exchange) -> exchange.replyWith(requests.checks().stop(request));
         Handler<CheckRemoval.Request, CheckRemoval.Result> checkRemoval =
@@ -63,14 +44,14 @@ public record ControllerHandlers(ClusterRequests requests) implements HandlerSet
         dispatcher
                 .with(ApiMethod.API_VERSIONS, ControllerHandlers::nameOnly) // until the broker has started
                 .with(ApiMethod.DESCRIBE_CLUSTER, describe)
-                .with(ApiMethod.REGISTER_BROKER, register)
+                .with(ApiMethod.REGISTER_BROKER, Handler.ofRequest(requests::register))
                 .with(ApiMethod.BROKER_HEARTBEAT, heartbeat)
-                .with(ApiMethod.ALTER_PARTITIONS, alter)
-                .with(ApiMethod.CHANGE_METADATA, change)
+                .with(ApiMethod.ALTER_PARTITIONS, Handler.ofRequest(requests::alterPartitions))
+                .with(ApiMethod.CHANGE_METADATA, Handler.ofRequest(requests::change))
                 .with(ApiMethod.FOLLOW_METADATA, this::follow)
-                .with(ApiMethod.ELECT_LEADERS, elect)
-                .with(ApiMethod.REASSIGN_PARTITIONS, reassign)
-                .with(ApiMethod.REMOVE_BROKER, remove)
+                .with(ApiMethod.ELECT_LEADERS, Handler.ofRequest(requests::electLeaders))
+                .with(ApiMethod.REASSIGN_PARTITIONS, Handler.ofRequest(requests::reassign))
+                .with(ApiMethod.REMOVE_BROKER, Handler.ofRequest(requests::removeBroker))
                 .with(ApiMethod.CHECK_LINK, checkLink)
                 .with(ApiMethod.DESCRIBE_LINKS, describeLinks)
                 .with(ApiMethod.CHECK_STOP, checkStop)

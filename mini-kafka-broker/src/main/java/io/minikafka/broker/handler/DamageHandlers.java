@@ -5,7 +5,6 @@ import io.minikafka.broker.request.Handler;
 import io.minikafka.broker.request.HandlerSet;
 import io.minikafka.broker.topic.LogChecks;
 import io.minikafka.common.api.ApiMethod;
-import io.minikafka.common.api.CheckLog;
 import io.minikafka.common.api.DescribeDamage;
 import java.util.concurrent.CompletableFuture;
 
@@ -13,11 +12,11 @@ import java.util.concurrent.CompletableFuture;
 public record DamageHandlers(LogChecks checks) implements HandlerSet {
     @Override
     public void addTo(Dispatcher dispatcher) {
-        Handler<CheckLog.Request, CheckLog.Result> check =
-                (request, exchange) -> exchange.replyWith(checks.check(request));
         Handler<DescribeDamage.Request, DescribeDamage.Result> describe = (request, exchange) -> dispatcher
                 .offload()
                 .replyWith(exchange, CompletableFuture.completedFuture(checks), LogChecks::describe);
-        dispatcher.with(ApiMethod.CHECK_LOG, check).with(ApiMethod.DESCRIBE_DAMAGE, describe);
+        dispatcher
+                .with(ApiMethod.CHECK_LOG, Handler.ofRequest(checks::check))
+                .with(ApiMethod.DESCRIBE_DAMAGE, describe);
     }
 }

@@ -7,12 +7,11 @@ import io.minikafka.broker.topic.GroupChanges;
 import io.minikafka.broker.topic.GroupChanges.Permitted;
 import io.minikafka.common.api.AlterConfigs;
 import io.minikafka.common.api.NamedOutcome;
-import io.minikafka.common.error.BrokerException;
-import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Gatherers;
 
 /** The groups of one {@code alterConfigs}. All are checked first, so that a single broker writes its file once. Threads: any. */
 record GroupAlterations(GroupChanges.Request changes, Client client) {
@@ -30,25 +29,15 @@ record GroupAlterations(GroupChanges.Request changes, Client client) {
     }
 
     private CompletableFuture<Checked> check(AlterConfigs.Topic group) {
-        CompletableFuture<Permitted> command = prepare(group);
+        CompletableFuture<Permitted> command =
+                EachElement.attempt(() -> changes.prepare(group.name, group.set, Set.copyOf(group.unset)));
         return command.handle((done, failure) -> new Checked(group.name, command));
     }
 
-    private CompletableFuture<Permitted> prepare(AlterConfigs.Topic group) {
-        try {
-            return changes.prepare(group.name, group.set, Set.copyOf(group.unset));
-        } catch (BrokerException e) {
-            return CompletableFuture.failedFuture(e);
-        }
-    }
-
     private List<List<Checked>> parts(List<Checked> all) {
-        int size = changes.mostTogether();
-        List<List<Checked>> parts = new ArrayList<>();
-        for (int from = 0; from < all.size(); from += size) {
-            parts.add(all.subList(from, Math.min(all.size(), from + size)));
-        }
-        return parts;
+        return all.stream()
+                .gather(Gatherers.windowFixed(changes.mostTogether()))
+                .toList();
     }
 
     private CompletableFuture<List<NamedOutcome>> apply(List<Checked> part) {

@@ -41,12 +41,11 @@ public record GroupHandlers(
                 (request, exchange) -> exchange.replyWith(groups.heartbeat(request, exchange.client()));
         Handler<OffsetCommit.Request, OffsetCommit.Result> commit = (request, exchange) -> exchange.replyWith(
                 groups.commit(exchange.client().access(), request, Optional.empty(), exchange.earlyRelease()));
-        Handler<ListGroups.Request, ListGroups.Result> list = Handler.of(this::list);
         dispatcher
                 .with(ApiMethod.CONSUMER_GROUP_HEARTBEAT, heartbeat)
                 .with(ApiMethod.OFFSET_COMMIT, commit)
                 .with(ApiMethod.OFFSET_FETCH, Handler.<OffsetFetch.Request, OffsetFetch.Result>of(this::fetch))
-                .with(ApiMethod.LIST_GROUPS, list)
+                .with(ApiMethod.LIST_GROUPS, Handler.of(this::list))
                 .with(
                         ApiMethod.DESCRIBE_GROUPS,
                         Handler.<DescribeGroups.Request, DescribeGroups.Result>of(lag::describe))

@@ -15,11 +15,8 @@ import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.DeleteRecords;
 import io.minikafka.common.api.DescribeHolds;
 import io.minikafka.common.api.DescribeLogDirs;
-import io.minikafka.common.api.DismissLosses;
-import io.minikafka.common.error.BrokerException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 
 /** The methods about the logs on disk: {@code deleteRecords}, {@code describeHolds}, {@code describeLogDirs} and {@code dismissLosses}. */
 public record LogHandlers(RetentionManager retention, LogDirs logDirs, PartitionLosses losses, TopicRegistry topics)
@@ -31,8 +28,6 @@ public record LogHandlers(RetentionManager retention, LogDirs logDirs, Partition
                 exchange,
                 logDirs.disk(exchange.client().access()),
                 disk -> logDirs.describe(exchange.client().access(), request.topics, disk));
-        Handler<DismissLosses.Request, DismissLosses.Result> dismiss =
-                (request, exchange) -> exchange.replyWith(losses.dismiss(request));
         dispatcher
                 .with(ApiMethod.DELETE_RECORDS, Handler.of(this::deleteRecords))
                 .with(
@@ -40,25 +35,22 @@ public record LogHandlers(RetentionManager retention, LogDirs logDirs, Partition
                         Handler.<DescribeHolds.Request, DescribeHolds.Result>of(
                                 (access, request) -> retention.describeHolds(access, request.partitions)))
                 .with(ApiMethod.DESCRIBE_LOG_DIRS, describe)
-                .with(ApiMethod.DISMISS_LOSSES, dismiss);
+                .with(ApiMethod.DISMISS_LOSSES, Handler.ofRequest(losses::dismiss));
     }
 
     private CompletableFuture<DeleteRecords.Result> deleteRecords(Access access, DeleteRecords.Request request) {
-        Function<DeleteRecords.Partition, CompletableFuture<DeleteRecords.Deleted>> one =
-                element -> deleteRecordsOf(access, element)
-                        .handle((start, failure) -> failure == null
-                                ? new DeleteRecords.Deleted(element.partition, start, Optional.empty())
-                                : new DeleteRecords.Deleted(element.partition, -1, TopicHandlers.error(failure)));
-        return EachElement.all(request.partitions, one).thenApply(DeleteRecords.Result::new);
+        return EachElement.all(request.partitions, element -> deleteRecordsOf(access, element))
+                .thenApply(DeleteRecords.Result::new);
     }
 
-    private CompletableFuture<Long> deleteRecordsOf(Access access, DeleteRecords.Partition element) {
-        try {
-            String topic = element.partition.topic();
+    private CompletableFuture<DeleteRecords.Deleted> deleteRecordsOf(Access access, DeleteRecords.Partition element) {
+        String topic = element.partition.topic();
+        CompletableFuture<Long> deleted = EachElement.attempt(() -> {
             TopicNames.checkNotInternal(topic, topics.topicId(topic).orElse(""), "delete records of");
             return retention.deleteRecords(access, element.partition, element.topicId, element.offset);
-        } catch (BrokerException e) {
-            return CompletableFuture.failedFuture(e);
-        }
+        });
+        return deleted.handle((start, failure) -> failure == null
+                ? new DeleteRecords.Deleted(element.partition, start, Optional.empty())
+                : new DeleteRecords.Deleted(element.partition, -1, TopicHandlers.error(failure)));
     }
 }

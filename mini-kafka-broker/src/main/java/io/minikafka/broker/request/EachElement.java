@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Offload in steps: serves the elements of a request in windows, usually of a hundred. All at once, they would fill the queue of the
@@ -32,6 +33,15 @@ public final class EachElement {
     public static <T, R> CompletableFuture<List<R>> all(
             Client client, int window, List<T> elements, Function<T, CompletableFuture<R>> action) {
         return from(0, window, elements, client::isOpen, action, new ArrayList<>());
+    }
+
+    /** Starts the work for one element. A refusal that it throws fails the future, and not the whole request. */
+    public static <R> CompletableFuture<R> attempt(Supplier<CompletableFuture<R>> work) {
+        try {
+            return work.get();
+        } catch (BrokerException e) {
+            return CompletableFuture.failedFuture(e);
+        }
     }
 
     private static <T, R> CompletableFuture<List<R>> from(

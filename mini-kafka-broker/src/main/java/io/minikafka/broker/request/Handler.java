@@ -5,6 +5,7 @@ import io.minikafka.common.api.ApiMessage;
 import io.minikafka.common.api.ApiRequest;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /** Serves one method. Knows API objects and buffers, but no protocol. */
 @FunctionalInterface
@@ -20,5 +21,11 @@ public interface Handler<Q extends ApiRequest<R>, R extends ApiMessage> {
             BiFunction<Access, Q, CompletableFuture<R>> asking) {
         return (request, exchange) ->
                 exchange.replyWith(asking.apply(exchange.client().access(), request));
+    }
+
+    /** The same for a method whose result does not depend on the sender. */
+    static <Q extends ApiRequest<R>, R extends ApiMessage> Handler<Q, R> ofRequest(
+            Function<Q, CompletableFuture<R>> asking) {
+        return (request, exchange) -> exchange.replyWith(asking.apply(request));
     }
 }
