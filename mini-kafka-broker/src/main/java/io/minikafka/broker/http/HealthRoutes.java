@@ -2,7 +2,7 @@ package io.minikafka.broker.http;
 
 import io.minikafka.broker.request.Client;
 import io.minikafka.common.acl.AclOperation;
-import io.minikafka.common.api.Lists;
+import io.minikafka.common.rpc.JsonObject;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.List;
 import java.util.Optional;
@@ -80,11 +80,7 @@ record HealthRoutes(Readiness readiness, SameOrigin sameOrigin, Optional<HttpLog
     }
 
     private static HttpAnswer failed(String status, List<String> problems) {
-        return HttpAnswer.json(HttpResponseStatus.SERVICE_UNAVAILABLE, out -> {
-            out.writeStartObject();
-            out.writeStringField("status", status);
-            Lists.writeStrings(out, "problems", problems);
-            out.writeEndObject();
-        });
+        JsonObject body = JsonObject.EMPTY.with("status", status).with("problems", problems);
+        return HttpAnswer.json(HttpResponseStatus.SERVICE_UNAVAILABLE, body);
     }
 }

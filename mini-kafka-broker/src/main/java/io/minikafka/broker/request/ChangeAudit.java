@@ -15,6 +15,7 @@ import io.minikafka.common.api.RegisterSchema;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.Json;
+import io.minikafka.common.rpc.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,18 +25,14 @@ import java.util.concurrent.CompletableFuture;
 public record ChangeAudit(Audit audit) {
     /** What the log shows of a request that holds secrets. */
     private static Json.Writer redacted(ApiRequest<?> request) {
-        return switch (request.method()) {
-            case CREATE_USER -> {
-                CreateUser.Request user = (CreateUser.Request) request;
-                yield new CreateUser.Request(user.name, user.admin, user.grants, Optional.empty());
-            }
-            case CHANGE_PASSWORD -> users(List.of(((ChangePassword.Request) request).user));
-            case ALTER_SCRAM_CREDENTIALS ->
-                users(((AlterScramCredentials.Request) request)
-                        .users.stream().map(user -> user.name).toList());
-            case CREATE_MIRROR -> {
-                CreateMirror.Request mirror = (CreateMirror.Request) request;
-                yield new CreateMirror.Request(
+        return switch (request) {
+            case CreateUser.Request user ->
+                new CreateUser.Request(user.name, user.admin, user.grants, Optional.empty());
+            case ChangePassword.Request change -> users(List.of(change.user));
+            case AlterScramCredentials.Request alter ->
+                users(alter.users.stream().map(user -> user.name).toList());
+            case CreateMirror.Request mirror ->
+                new CreateMirror.Request(
                         mirror.name,
                         withoutLogin(mirror.source),
                         hidden(mirror.sourceConfig),
@@ -44,11 +41,7 @@ public record ChangeAudit(Audit audit) {
                         mirror.bytesPerSecond,
                         withoutLogin(mirror.schemasFrom),
                         mirror.acls);
-            }
-            case ALTER_MIRROR -> {
-                AlterMirror.Request alter = (AlterMirror.Request) request;
-                yield alter.withSourceConfig(alter.sourceConfig.map(ChangeAudit::hidden));
-            }
+            case AlterMirror.Request alter -> alter.withSourceConfig(alter.sourceConfig.map(ChangeAudit::hidden));
             default -> throw new IllegalStateException("no redacted form of " + request.method());
         };
     }
@@ -64,15 +57,7 @@ public record ChangeAudit(Audit audit) {
     }
 
     private static Json.Writer users(List<String> names) {
-        return out -> {
-            out.writeStartObject();
-            out.writeArrayFieldStart("users");
-            for (String name : names) {
-                out.writeString(name);
-            }
-            out.writeEndArray();
-            out.writeEndObject();
-        };
+        return JsonObject.EMPTY.with("users", names);
     }
 
     /** The exchange with which {@code request} is to be served. */

@@ -3,6 +3,7 @@ package io.minikafka.broker.rpc;
 import io.minikafka.common.rpc.Connection;
 import io.minikafka.common.rpc.Frame;
 import io.minikafka.common.rpc.Json;
+import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.rpc.RpcRequest;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -19,10 +20,7 @@ import java.util.function.BooleanSupplier;
  * <p>Threads: the channel's event loop.
  */
 final class KeepAlives extends ChannelInboundHandlerAdapter {
-    private static final Json.Writer NOTIFICATION = RpcRequest.notification(Connection.KEEP_ALIVE, out -> {
-        out.writeStartObject();
-        out.writeEndObject();
-    });
+    private static final Json.Writer NOTIFICATION = RpcRequest.notification(Connection.KEEP_ALIVE, JsonObject.EMPTY);
 
     private final Channel channel;
     private final BooleanSupplier hasRequests;

@@ -9,7 +9,7 @@ import io.minikafka.broker.request.ClientLogin;
 import io.minikafka.broker.request.RequestFlow;
 import io.minikafka.common.rpc.Frame;
 import io.minikafka.common.rpc.FrameDecoder;
-import io.minikafka.common.rpc.Json;
+import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.rpc.RpcRequest;
 import io.netty.channel.Channel;
 
@@ -42,12 +42,7 @@ public record RpcService(JsonRpc rpc, int maxRequestBytes) implements ProtocolSe
 
     /** Has the member send its next heartbeat at once. */
     private static void notifyOfChange(Channel channel, String groupId, String memberId) {
-        Json.Writer params = out -> {
-            out.writeStartObject();
-            out.writeStringField("groupId", groupId);
-            out.writeStringField("memberId", memberId);
-            out.writeEndObject();
-        };
+        JsonObject params = JsonObject.EMPTY.with("groupId", groupId).with("memberId", memberId);
         channel.writeAndFlush(
                 Frame.write(channel.alloc(), RpcRequest.notification("groupChanged", params), 0, Integer.MAX_VALUE),
                 channel.voidPromise());
