@@ -91,6 +91,13 @@ final class Elements {
         return all;
     }
 
+    /** The same without the entries of map fields. */
+    static List<Descriptor> declaredMessages(FileDescriptor file) {
+        return messages(file).stream()
+                .filter(type -> !type.getOptions().getMapEntry())
+                .toList();
+    }
+
     static List<FieldDescriptor> extensions(FileDescriptor file) {
         List<FieldDescriptor> all = new ArrayList<>(file.getExtensions());
         messages(file).forEach(message -> all.addAll(message.getExtensions()));

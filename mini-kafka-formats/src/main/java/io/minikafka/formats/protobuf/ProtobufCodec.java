@@ -153,9 +153,7 @@ final class ProtobufCodec {
         if (name.isEmpty() && !file.getMessageTypes().isEmpty()) {
             return file.getMessageTypes().get(0);
         }
-        List<Descriptor> all = Elements.messages(file).stream()
-                .filter(type -> !type.getOptions().getMapEntry())
-                .toList();
+        List<Descriptor> all = Elements.declaredMessages(file);
         return all.stream()
                 .filter(type -> type.getFullName().equals(name)
                         || type.getFullName().equals(Elements.join(file.getPackage(), name)))

@@ -38,10 +38,7 @@ final class ProtobufCompatibility {
         ProtobufCompatibility comparison = new ProtobufCompatibility();
         Map<String, Descriptor> known = new HashMap<>();
         Elements.messages(reader).forEach(message -> known.put(message.getFullName(), message));
-        for (Descriptor message : Elements.messages(writer)) {
-            if (message.getOptions().getMapEntry()) {
-                continue; // it is compared with its field
-            }
+        for (Descriptor message : Elements.declaredMessages(writer)) { // a map entry is compared with its field
             if (known.containsKey(message.getFullName())) {
                 comparison.add(known.get(message.getFullName()), message);
             } else {

@@ -95,8 +95,7 @@ final class ProtobufSchema extends ParsedSchema {
 
     @Override
     public List<String> messageNames() {
-        return Elements.messages(file).stream()
-                .filter(type -> !type.getOptions().getMapEntry())
+        return Elements.declaredMessages(file).stream()
                 .map(Descriptor::getFullName)
                 .toList();
     }
@@ -108,8 +107,7 @@ final class ProtobufSchema extends ParsedSchema {
 
     @Override
     public List<Integer> messagePositions() {
-        return Elements.messages(file).stream()
-                .filter(type -> !type.getOptions().getMapEntry())
+        return Elements.declaredMessages(file).stream()
                 .map(Descriptor::getIndex)
                 .toList();
     }
