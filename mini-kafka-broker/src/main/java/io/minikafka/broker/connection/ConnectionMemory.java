@@ -290,7 +290,10 @@ public final class ConnectionMemory extends ChannelInboundHandlerAdapter impleme
         long shortBytes = fromShort;
         long longBytes = fromLong;
         forgetRequest();
-        free(shortBytes, longBytes);
+        budget.shortRequests().free(this, shortBytes);
+        if (longBytes > 0) {
+            budget.longRequests().free(this, longBytes);
+        }
     }
 
     private void forgetRequest() {
@@ -317,13 +320,6 @@ public final class ConnectionMemory extends ChannelInboundHandlerAdapter impleme
             LoopShare.of(channel).endWait();
         }
         return waits;
-    }
-
-    private void free(long shortBytes, long longBytes) {
-        budget.shortRequests().free(this, shortBytes);
-        if (longBytes > 0) {
-            budget.longRequests().free(this, longBytes);
-        }
     }
 
     /** A message that frees its memory when nobody needs it any more. */

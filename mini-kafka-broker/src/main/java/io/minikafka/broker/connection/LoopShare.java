@@ -70,13 +70,9 @@ public final class LoopShare {
     public static LoopShare of(Channel channel) {
         Attribute<LoopShare> share = channel.attr(OF_CHANNEL);
         if (share.get() == null) {
-            share.set(new LoopShare(channel));
+            share.set(new LoopShare(channel.eventLoop(), channel.remoteAddress(), System::nanoTime));
         }
         return share.get();
-    }
-
-    private LoopShare(Channel channel) {
-        this(channel.eventLoop(), channel.remoteAddress(), System::nanoTime);
     }
 
     LoopShare(EventExecutor loop, SocketAddress peer, LongSupplier nanoTime) {
@@ -314,12 +310,7 @@ public final class LoopShare {
         queued = false;
         endWait();
         periodNanos += nanoTime.getAsLong() - queuedSinceNanos; // the period resumes where the client had to stop
-        begin();
-        try {
-            sliceWork.run();
-        } finally {
-            end();
-        }
+        runNow(sliceWork);
     }
 
     /** Runs the tasks that have waited for this time slice, as far as there is time. */

@@ -3,6 +3,7 @@ package io.minikafka.broker.health;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -11,12 +12,6 @@ import java.util.function.LongSupplier;
  * <p>Threads: any.
  */
 public final class OncePerMinute {
-    /** Writes the line. {@code unsaid} is how often that was left out since the last one. */
-    @FunctionalInterface
-    public interface Line {
-        void write(int unsaid);
-    }
-
     private static final long QUIET_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final LongSupplier nanoTime;
@@ -37,15 +32,15 @@ public final class OncePerMinute {
         return unsaid == 0 ? "" : " (and " + unsaid + " " + what + " since this was last said)";
     }
 
-    /** Returns whether the line was written. */
-    public boolean say(Line line) {
+    /** Returns whether the line was written. {@code line} is told how often it was left out since the last one. */
+    public boolean say(IntConsumer line) {
         long now = nanoTime.getAsLong();
         long quietUntil = quietUntilNanos.get();
         if (now - quietUntil < 0 || !quietUntilNanos.compareAndSet(quietUntil, now + QUIET_NANOS)) {
             unsaid.incrementAndGet();
             return false;
         }
-        line.write(unsaid.getAndSet(0));
+        line.accept(unsaid.getAndSet(0));
         return true;
     }
 }

@@ -167,7 +167,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Serve
 
     private void take(HttpObject part) {
         if (part.decoderResult().isFailure()) {
-            refuseBroken(part);
+            refuseIncomplete(BrokenRequest.refusal(part.decoderResult().cause(), config));
             return;
         }
         try {
@@ -283,11 +283,16 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Serve
         }
     }
 
-    private void refuse(HttpRefusal refusal) {
+    /** The call that a refusal answers. */
+    private HttpCall refusedCall() {
         if (current == null) { // not even its first line could be parsed
             current = HttpCall.unreadable(this);
         }
-        if (!current.hasBodyAhead()) {
+        return current;
+    }
+
+    private void refuse(HttpRefusal refusal) {
+        if (!refusedCall().hasBodyAhead()) {
             current.received();
             deadline.met();
         }
@@ -298,23 +303,15 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Serve
         return new HttpRefusal(HttpResponseStatus.SERVICE_UNAVAILABLE, e.getMessage());
     }
 
-    private void refuseBroken(HttpObject part) {
-        if (current == null) {
-            current = HttpCall.unreadable(this);
-        }
-        answer(
-                current,
-                BrokenRequest.refusal(part.decoderResult().cause(), config).answer(current));
+    private void refuseIncomplete(HttpRefusal refusal) {
+        HttpCall call = refusedCall();
+        answer(call, refusal.answer(call));
     }
 
     private void refuseSlow() {
-        if (closing) {
-            return;
+        if (!closing) {
+            refuseIncomplete(BrokenRequest.tooSlow(config));
         }
-        if (current == null) {
-            current = HttpCall.unreadable(this);
-        }
-        answer(current, BrokenRequest.tooSlow(config).answer(current));
     }
 
     /** Takes ownership of the body. Sends nothing if the call is answered already or the client has disconnected. */

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.lang.ref.SoftReference;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -77,12 +78,7 @@ final class StaticFiles implements RouteHandler {
 
     /** Checks name by name: one expression for the whole path could overflow the stack with thousands of names. */
     private static boolean isPlain(String path) {
-        for (String name : path.split("/", -1)) {
-            if (!PLAIN_NAME.matcher(name).matches()) {
-                return false;
-            }
-        }
-        return true;
+        return Arrays.stream(path.split("/", -1)).allMatch(PLAIN_NAME.asMatchPredicate());
     }
 
     private Optional<byte[]> contentOf(String path) {

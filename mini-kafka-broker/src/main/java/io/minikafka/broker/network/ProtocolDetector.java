@@ -21,7 +21,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -121,20 +120,16 @@ final class ProtocolDetector extends ByteToMessageDecoder implements ServedConne
             case CLIENT ->
                 with.clients()
                         .ifPresentOrElse(
-                                clients -> decrypt(
-                                        ctx,
-                                        with,
-                                        clients.handlers(),
-                                        tls -> clients.userOf()
-                                                .apply(
-                                                        channel,
-                                                        peer.initialAccess().host())
-                                                .ifPresent(peer::certified)),
+                                clients -> decrypt(ctx, with, clients.handlers(), () -> certify(clients)),
                                 () -> refuseTls(ctx, in));
-            case BROKER -> decrypt(ctx, with, with.brokers().orElseThrow().handlers(), tls -> peer.certifiedAsBroker());
+            case BROKER -> decrypt(ctx, with, with.brokers().orElseThrow().handlers(), peer::certifiedAsBroker);
             case VOTER ->
                 become(ctx, Peer.Protocol.RAFT, with.brokers().orElseThrow().raft());
         }
+    }
+
+    private void certify(Encryption.Clients clients) {
+        clients.userOf().apply(channel, peer.initialAccess().host()).ifPresent(peer::certified);
     }
 
     /**
@@ -143,10 +138,7 @@ final class ProtocolDetector extends ByteToMessageDecoder implements ServedConne
      * @param certified runs before it gets the first ones; if it throws, the connection is closed unserved
      */
     private void decrypt(
-            ChannelHandlerContext ctx,
-            Encryption with,
-            Function<Channel, SslHandler> handlers,
-            Consumer<SslHandler> certified) {
+            ChannelHandlerContext ctx, Encryption with, Function<Channel, SslHandler> handlers, Runnable certified) {
         memory.buffers().copyFrames();
         ProtocolDetector inside = new ProtocolDetector(channel, peer, memory, protocols, Optional.empty(), foreign);
         SslHandler tls = handlers.apply(channel);
@@ -161,7 +153,7 @@ final class ProtocolDetector extends ByteToMessageDecoder implements ServedConne
             if (done.isSuccess()) {
                 usedNanos = System.nanoTime();
                 try {
-                    certified.accept(tls);
+                    certified.run();
                 } catch (RuntimeException e) { // or the client would stay anonymous
                     inside.refused = true;
                     peer.closing(e.getMessage());

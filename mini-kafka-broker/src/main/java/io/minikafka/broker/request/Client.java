@@ -20,7 +20,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,7 +43,6 @@ public final class Client implements MemberConnection {
 
     private final Channel channel;
     private final Peer peer;
-    private final Consumer<ClientName> named;
     private final boolean keptOpen;
     private final boolean provedBroker;
     private final boolean trustsNames;
@@ -63,13 +61,7 @@ public final class Client implements MemberConnection {
     private ClientName name = ClientName.UNKNOWN;
     private long requestBytes;
 
-    private Client(
-            Channel channel,
-            Peer peer,
-            Consumer<ClientName> named,
-            boolean keptOpen,
-            Notifier notifier,
-            LoopShare loopShare) {
+    private Client(Channel channel, Peer peer, boolean keptOpen, Notifier notifier, LoopShare loopShare) {
         this.channel = channel;
         this.peer = peer;
         this.inFlight = new InFlight(channel, loopShare);
@@ -79,7 +71,6 @@ public final class Client implements MemberConnection {
         this.provedBroker = access.isBroker();
         this.trustsNames = peer.isTrusted();
         this.loopShare = loopShare;
-        this.named = named;
         this.keptOpen = keptOpen;
         this.notifier = notifier;
     }
@@ -90,12 +81,12 @@ public final class Client implements MemberConnection {
     }
 
     static Client ofConnection(Channel channel, Peer peer, Notifier notifier, LoopShare loopShare) {
-        return new Client(channel, peer, peer::named, true, notifier, loopShare);
+        return new Client(channel, peer, true, notifier, loopShare);
     }
 
     /** A client over HTTP: it may send each request on another connection, and its {@code User-Agent} names it. */
     public static Client ofRequest(Channel channel, Peer peer, LoopShare loopShare) {
-        return new Client(channel, peer, name -> {}, false, Notifier.NONE, loopShare);
+        return new Client(channel, peer, false, Notifier.NONE, loopShare);
     }
 
     void assertOnLoop() {
@@ -186,7 +177,9 @@ public final class Client implements MemberConnection {
     public void named(ClientName clientName) {
         if (clientName.name().isPresent() || clientName.version().isPresent()) {
             name = clientName;
-            named.accept(clientName);
+            if (keptOpen) {
+                peer.named(clientName);
+            }
         }
     }
 

@@ -17,8 +17,6 @@ public final class OrderedTasks {
     private boolean busy; // also while a task begins
     private CompletableFuture<Void> idle; // null unless somebody waits for that
 
-    public OrderedTasks() {}
-
     /**
      * Runs {@code task} when the tasks before it are complete. It is complete when its future is. A task that answers its request
      * may cause the next call: that one has to wait behind the tasks that wait already.

@@ -42,16 +42,12 @@ final class RpcConnection implements FrameService<Frame>, JsonRpc.Outgoing {
     @Override
     public void serve(Frame received) {
         if (JsonRpc.isLarge(received.envelopeBytes())) {
-            serveLarge(received);
+            rpc.serveLarge(client, received.envelopeBytes(), new IncomingFrame(received), this, received::close);
             return;
         }
         try (Frame frame = received) {
             rpc.serve(client, new IncomingFrame(frame), this);
         }
-    }
-
-    private void serveLarge(Frame frame) {
-        rpc.serveLarge(client, frame.envelopeBytes(), new IncomingFrame(frame), this, frame::close);
     }
 
     /** Only its envelope says whether a request is served for a client that has gone. */

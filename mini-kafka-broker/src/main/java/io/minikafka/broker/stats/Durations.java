@@ -1,5 +1,6 @@
 package io.minikafka.broker.stats;
 
+import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -47,23 +48,19 @@ public final class Durations {
 
     /** The upper bound of each bucket. The last bucket has no bound and is left out. */
     public static double[] boundsSeconds() {
-        double[] seconds = new double[BOUNDS_NANOS.length];
-        for (int i = 0; i < seconds.length; i++) {
-            seconds[i] = BOUNDS_NANOS[i] / (double) TimeUnit.SECONDS.toNanos(1);
-        }
-        return seconds;
+        return Arrays.stream(BOUNDS_NANOS).mapToDouble(Durations::seconds).toArray();
     }
 
     /** The number of durations in each bucket. Durations that are recorded at the same time may be missing. */
     public long[] counts() {
-        long[] now = new long[counts.length];
-        for (int i = 0; i < now.length; i++) {
-            now[i] = counts[i].sum();
-        }
-        return now;
+        return Arrays.stream(counts).mapToLong(LongAdder::sum).toArray();
     }
 
     public double sumSeconds() {
-        return sumNanos.sum() / (double) TimeUnit.SECONDS.toNanos(1);
+        return seconds(sumNanos.sum());
+    }
+
+    private static double seconds(long nanos) {
+        return nanos / (double) TimeUnit.SECONDS.toNanos(1);
     }
 }

@@ -77,15 +77,12 @@ record StreamRequest(
                         .map(StreamStart::ofTime)
                         .orElse(from),
                 Optional.ofNullable(query.get("until")).map(text -> StreamStart.parse("until", text)),
-                bool("follow", query.getOrDefault("follow", "true")),
+                bool(query, "follow", "true"),
                 isolation(query.getOrDefault("isolation", IsolationLevel.READ_COMMITTED.toString())),
                 Optional.ofNullable(query.get("filter")).filter(text -> !text.isEmpty()),
                 search(query),
-                bool(
-                        "skipUntestable",
-                        query.getOrDefault(
-                                "skipUntestable", call.header(SKIPS_UNTESTABLE).orElse("false"))),
-                bool("decode", query.getOrDefault("decode", "false")),
+                bool(query, "skipUntestable", call.header(SKIPS_UNTESTABLE).orElse("false")),
+                bool(query, "decode", "false"),
                 Optional.ofNullable(query.get("limit"))
                         .map(text -> number("limit", text, 1, Long.MAX_VALUE))
                         .orElse(Long.MAX_VALUE),
@@ -96,7 +93,7 @@ record StreamRequest(
     private static Optional<RecordFilter> search(Map<String, String> query) {
         String text = query.getOrDefault("search", "");
         String condition = query.getOrDefault("where", "");
-        boolean matchCase = bool("matchCase", query.getOrDefault("matchCase", "false"));
+        boolean matchCase = bool(query, "matchCase", "false");
         try {
             return text.isEmpty() && condition.isEmpty()
                     ? Optional.empty()
@@ -166,7 +163,8 @@ record StreamRequest(
         throw wrong(parameter, text, "an integer from " + min + " to " + max);
     }
 
-    private static boolean bool(String parameter, String text) {
+    private static boolean bool(Map<String, String> query, String parameter, String absent) {
+        String text = query.getOrDefault(parameter, absent);
         if (!text.equals("true") && !text.equals("false")) {
             throw wrong(parameter, text, "true or false");
         }
