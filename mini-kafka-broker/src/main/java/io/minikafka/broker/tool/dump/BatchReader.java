@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.zip.CRC32C;
 
 /**
  * Reads batches of a segment by position. It trusts no length: it allocates memory for a large batch only after its CRC
@@ -61,16 +60,7 @@ final class BatchReader implements AutoCloseable {
 
     /** Computes the CRC-32C of the current batch. */
     long computedCrc() throws IOException {
-        CRC32C crc = new CRC32C();
-        long from = position + RecordBatch.ATTRIBUTES_AT;
-        for (int left = header.sizeInBytes() - RecordBatch.ATTRIBUTES_AT; left > 0; ) {
-            int bytes = Math.min(left, window.bytes.capacity());
-            int at = window.load(from, bytes);
-            crc.update(window.bytes.array(), at, bytes);
-            from += bytes;
-            left -= bytes;
-        }
-        return crc.getValue();
+        return window.crc(position + RecordBatch.ATTRIBUTES_AT, position + header.sizeInBytes());
     }
 
     /** The current batch, valid until the next call. Its CRC must have been checked. */

@@ -33,11 +33,7 @@ public final class DumpLog {
     /** A file or folder to dump, and whether a broker may be writing to it. */
     private record Target(Path path, boolean running) {}
 
-    private final Report report;
-
-    private DumpLog(Report report) {
-        this.report = report;
-    }
+    private DumpLog() {}
 
     /**
      * Runs the program.
@@ -60,7 +56,11 @@ public final class DumpLog {
             }
             Lines lines = new Lines(new BufferedOutputStream(out, BUFFER_BYTES));
             Report report = new Report(options, lines, pause);
-            new DumpLog(report).dump(targets(options.paths()));
+            for (Target target : targets(options.paths())) {
+                if (!report.isFull()) {
+                    dump(target, report);
+                }
+            }
             lines.end();
             err.println(COMMAND + ": " + report.summary());
             return report.problems() == 0 ? 0 : EXIT_PROBLEMS;
@@ -134,15 +134,7 @@ public final class DumpLog {
         return false;
     }
 
-    private void dump(List<Target> targets) throws IOException {
-        for (Target target : targets) {
-            if (!report.isFull()) {
-                dump(target);
-            }
-        }
-    }
-
-    private void dump(Target target) throws IOException {
+    private static void dump(Target target, Report report) throws IOException {
         Path path = target.path();
         if (Files.isRegularFile(path) && JournalDump.isOne(path)) {
             JournalDump.dump(path, target.running(), report);

@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.zip.CRC32C;
 
 /** Reads a file through one buffer, up to the size that the file had when it was opened. */
 final class FileWindow implements AutoCloseable {
@@ -37,6 +38,16 @@ final class FileWindow implements AutoCloseable {
             }
         }
         return (int) (from - start);
+    }
+
+    /** Computes the CRC-32C of the bytes from {@code from} up to {@code upTo}. */
+    long crc(long from, long upTo) throws IOException {
+        CRC32C crc = new CRC32C();
+        for (long at = from; at < upTo; at += bytes.capacity()) {
+            int length = (int) Math.min(upTo - at, bytes.capacity());
+            crc.update(bytes.array(), load(at, length), length);
+        }
+        return crc.getValue();
     }
 
     @Override

@@ -69,10 +69,6 @@ final class PartitionDump {
         }
     }
 
-    private boolean isBeingReplaced(LogFile file) {
-        return isBeingReplaced(file.offset());
-    }
-
     private boolean isBeingReplaced(long offset) {
         return swap.isPresent() && swap.get().concerns(offset);
     }
@@ -150,7 +146,7 @@ final class PartitionDump {
         }
         if (names.contains(index.name())) {
             dumpSmall(index);
-        } else if (!isBeingReplaced(index)) {
+        } else if (!isBeingReplaced(index.offset())) {
             report.problem(index.path(), 0, "the file is not there; the next start creates it again");
         }
     }
@@ -161,7 +157,7 @@ final class PartitionDump {
                 || file.kind() == FileKind.TRANSACTION_INDEX;
         if (file.kind() == FileKind.SNAPSHOT || file.kind() == FileKind.CHECKPOINT) {
             dumpSmall(file);
-        } else if (isIndex && !names.contains(file.sibling(FileKind.LOG).name()) && !isBeingReplaced(file)) {
+        } else if (isIndex && !names.contains(file.sibling(FileKind.LOG).name()) && !isBeingReplaced(file.offset())) {
             report.problem(file.path(), 0, "the file belongs to no segment; the next start removes it");
         }
     }
