@@ -97,6 +97,10 @@ public record Catalog(
         return partitions.getOrDefault(id, SavedPartition.EMPTY);
     }
 
+    public SavedRange range(PartitionId id) {
+        return partition(id).range();
+    }
+
     /** What its list of objects takes in the heap. */
     public long heapBytes() {
         long segments = partitions.values().stream()

@@ -36,7 +36,7 @@ import java.util.regex.Pattern;
  * Fills an empty data directory with a restore point. The result is the directory of a single broker. A take-over fences the earlier
  * brokers only when all records are on the disk, so one that fails leaves their backup running.
  */
-final class DirectoryRestore {
+record DirectoryRestore(RestoreOptions options, BrokerConfig config, Source source, Terminal terminal) {
     static final String TOPICS_FILE = "topics.json";
 
     /** What a refused start leaves, and what a new volume has. A hidden name that ends in a number may be a partition. */
@@ -44,20 +44,7 @@ final class DirectoryRestore {
             Pattern.compile("\\.(?!.*-\\d+$).*|lost\\+found|disk-reserve|tls|origin\\.mark|generation\\..*|"
                     + "(meta\\.json|origin|" + BucketFeature.RESTORE_MARKER + ")(\\.tmp)?");
 
-    private final RestoreOptions options;
-    private final BrokerConfig config;
-    private final Source source;
-    private final Terminal terminal;
-    private final FileSystem files = FileSystem.local();
-    private final RestoreMarker marker;
-
-    DirectoryRestore(RestoreOptions options, BrokerConfig config, Source source, Terminal terminal) {
-        this.options = options;
-        this.config = config;
-        this.source = source;
-        this.terminal = terminal;
-        this.marker = new RestoreMarker(config.dataDir());
-    }
+    private static final FileSystem FILES = FileSystem.local();
 
     void run() throws IOException {
         Bucket bucket = source.bucket();
@@ -76,7 +63,7 @@ final class DirectoryRestore {
         }
         bucket.requireKnownFormat();
         long newest = bucket.newestNumber();
-        if (newest == 0 && marker.unfinished().isEmpty()) {
+        if (newest == 0 && marker().unfinished().isEmpty()) {
             skip(bucket.url() + " has no restore point", "; check bucket.url");
             return;
         }
@@ -86,7 +73,7 @@ final class DirectoryRestore {
             reportDifferences(plan);
             return;
         }
-        try (DataFolder folder = DataFolder.open(config.dataDir(), config.brokerId(), files)) {
+        try (DataFolder folder = DataFolder.open(config.dataDir(), config.brokerId(), FILES)) {
             if (hasData()) {
                 throw new IOException("a broker has started on " + config.dataDir() + " meanwhile");
             }
@@ -130,7 +117,7 @@ final class DirectoryRestore {
     /** The bucket of running brokers has a newer restore point at each attempt, so a copy stays with the one that it has begun. */
     private Optional<RestorePlan> interruptedCopy() throws IOException {
         try {
-            return marker.state()
+            return marker().state()
                     .filter(state -> options.has(Flag.COPY))
                     .map(Pattern.compile(Pattern.quote(request()) + " point (\\d{1,18})-")::matcher)
                     .filter(Matcher::lookingAt)
@@ -145,18 +132,22 @@ final class DirectoryRestore {
         }
     }
 
+    private RestoreMarker marker() {
+        return new RestoreMarker(config.dataDir());
+    }
+
     private String request() {
         return (options.has(Flag.COPY) ? Flag.COPY : Flag.TAKE_OVER) + " at "
                 + options.choice().atMs() + " topics " + options.topics();
     }
 
     private boolean hasData() throws IOException {
-        return !marker.unfinished().equals(Optional.of(RestoreMarker.EVERYTHING))
+        return !marker().unfinished().equals(Optional.of(RestoreMarker.EVERYTHING))
                 && !dataFiles().isEmpty();
     }
 
     private List<Path> dataFiles() throws IOException {
-        return files.list(config.dataDir()).stream()
+        return FILES.list(config.dataDir()).stream()
                 .filter(file -> !NO_DATA.matcher(file.getFileName().toString()).matches())
                 .toList();
     }
@@ -177,7 +168,7 @@ final class DirectoryRestore {
         PointHead chosen = TakeOver.run(
                 bucket,
                 options.choice(),
-                new BucketFile(files, config.dataDir()),
+                new BucketFile(FILES, config.dataDir()),
                 InstantSource.system(),
                 new SecureRandom(),
                 guard);
@@ -195,7 +186,7 @@ final class DirectoryRestore {
         terminal.err().println("Restoring " + plan.summary());
         String state = request() + " point " + plan.point().id() + " of "
                 + plan.chain().numbers().size();
-        marker.begin(RestoreMarker.EVERYTHING, state, () -> clear(folder));
+        marker().begin(RestoreMarker.EVERYTHING, state, () -> clear(folder));
         BrokerConfigs dynamic = RestoredSettings.of(plan, config, options).dynamic();
         try (RestoredLogs logs = new RestoredLogs(folder, config, plan, dynamic, terminal)) {
             return logs.fill(source);
@@ -227,9 +218,9 @@ final class DirectoryRestore {
             acceptEmptyLogs(plan);
         }
 
-        LocalMetadata.write(files, folder.path().resolve(TOPICS_FILE), image);
+        LocalMetadata.write(FILES, folder.path().resolve(TOPICS_FILE), image);
         folder.markAsAfterPowerCut();
-        marker.remove();
+        marker().remove();
         terminal.out().println("Restored " + plan.summary() + " into " + config.dataDir() + ".");
         reportDifferences(plan);
         reportLeftOut(image);
@@ -237,9 +228,9 @@ final class DirectoryRestore {
 
     /** A cluster that cannot read the chain would elect no empty replica, because the bucket might have its records. */
     private void acceptEmptyLogs(RestorePlan plan) {
-        BucketFile owner = new BucketFile(files, config.dataDir());
+        BucketFile owner = new BucketFile(FILES, config.dataDir());
         plan.partitions().forEach((id, partition) -> {
-            if (plan.chain().catalog().partition(id).range().endOffset() == 0) {
+            if (plan.chain().catalog().range(id).endOffset() == 0) {
                 owner.acceptLoss(partition.toString());
             }
         });

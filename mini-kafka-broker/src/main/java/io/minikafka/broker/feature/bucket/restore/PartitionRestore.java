@@ -20,28 +20,13 @@ import java.nio.file.Files;
 import java.util.Optional;
 
 /** Brings back the saved records of a partition whose only replica is empty, or gives them up. */
-final class PartitionRestore {
-    private final RestoreOptions options;
-    private final BrokerConfig config;
-    private final Source source;
-    private final Terminal terminal;
-    private final TopicPartition partition;
-    private final RestoreMarker marker;
-
-    PartitionRestore(RestoreOptions options, BrokerConfig config, Source source, Terminal terminal) {
-        this.options = options;
-        this.config = config;
-        this.source = source;
-        this.terminal = terminal;
-        this.partition = options.partition().orElseThrow();
-        this.marker = new RestoreMarker(config.dataDir());
-    }
-
+record PartitionRestore(
+        TopicPartition partition, RestoreOptions options, BrokerConfig config, Source source, Terminal terminal) {
     void run() throws IOException {
         if (!Files.exists(config.dataDir().resolve("meta.json"))) {
             throw new IOException(config.dataDir() + " is not the data directory of a broker");
         }
-        Optional<String> unfinished = marker.unfinished();
+        Optional<String> unfinished = marker().unfinished();
         if (unfinished.isPresent() && !unfinished.get().equals(partition.toString())) {
             throw new IOException("the restore of " + unfinished.get() + " is not finished; repeat that first");
         }
@@ -99,7 +84,7 @@ final class PartitionRestore {
 
     private void restore(DataFolder folder, RestorePlan plan) throws IOException {
         PartitionId id = plan.partitions().keySet().iterator().next();
-        SavedRange range = plan.chain().catalog().partition(id).range();
+        SavedRange range = plan.chain().catalog().range(id);
         String what = partition + " from offset " + range.startOffset() + " up to its end offset " + range.endOffset();
         if (options.has(Flag.DRY_RUN)) {
             terminal.out().println("Would restore " + what + ". Nothing was changed.");
@@ -109,19 +94,23 @@ final class PartitionRestore {
         beforeFirstWrite(folder);
         // The other brokers of a cluster write further restore points meanwhile, in which this partition stays the
         // same.
-        marker.begin(
-                partition.toString(),
-                id + " " + range,
-                () -> folder.delete(folder.path().resolve(partition.toString())));
+        marker().begin(
+                        partition.toString(),
+                        id + " " + range,
+                        () -> folder.delete(folder.path().resolve(partition.toString())));
         try (RestoredLogs logs =
                 new RestoredLogs(folder, config, plan, plan.image().brokerConfigs(), terminal)) {
             logs.fill(source);
         }
         // The partition lacks what was written after its last upload, so groups and transactions have to be checked.
         folder.markAsAfterPowerCut();
-        marker.remove();
+        marker().remove();
         terminal.out().println("Restored " + what + ". Later records are lost. Start the broker again.");
         plan.losses().lines().forEach(terminal.out()::println);
+    }
+
+    private RestoreMarker marker() {
+        return new RestoreMarker(config.dataDir());
     }
 
     private static void beforeFirstWrite(DataFolder folder) {
@@ -158,7 +147,7 @@ final class PartitionRestore {
         if (isInterrupted) { // the directory has only what the interrupted restore has downloaded
             folder.delete(folder.path().resolve(partition.toString()));
         }
-        marker.remove();
+        marker().remove();
         terminal.out().println("Gave up " + loss + ". Start the broker again.");
     }
 }

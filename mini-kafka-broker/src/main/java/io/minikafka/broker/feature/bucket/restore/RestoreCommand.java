@@ -94,12 +94,12 @@ public final class RestoreCommand {
                 .orElseThrow(
                         () -> new ConfigException(
                                 "bucket.url is not set; name the bucket with --set bucket.url=s3://BUCKET/PREFIX or file:///DIRECTORY"));
-        Source.use(settings, options.maxWait(), terminal, source -> {
+        try (Source source = Source.open(settings, options.maxWait(), terminal)) {
             if (options.partition().isPresent()) {
-                new PartitionRestore(options, config, source, terminal).run();
+                new PartitionRestore(options.partition().get(), options, config, source, terminal).run();
             } else {
                 new DirectoryRestore(options, config, source, terminal).run();
             }
-        });
+        }
     }
 }

@@ -144,7 +144,7 @@ final class RestoredLogs implements Download.Target, AutoCloseable {
                 || log.hasLostRecords()
                 || log.durability().outOfService().isPresent()
                 || withLosses.contains(partition.toString())
-                || !isIntact(log, plan.chain().catalog().partition(id).range().startOffset())) {
+                || !isIntact(log, plan.chain().catalog().range(id).startOffset())) {
             return Optional.empty();
         }
         while (!log.knowsAllProducers()) {

@@ -7,28 +7,25 @@ import io.minikafka.broker.feature.bucket.core.Bucket;
 import io.minikafka.broker.feature.bucket.core.Patience;
 import io.minikafka.broker.feature.bucket.core.PointHead;
 import io.netty.util.concurrent.DefaultThreadFactory;
-import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /** The bucket from which a restore reads, and the threads that download its objects. */
-record Source(Bucket bucket, Executor requests) {
-
-    /** What a restore does with the bucket. */
-    interface Job {
-        void run(Source source) throws IOException;
-    }
-
-    /** Opens the store for as long as {@code job} runs. */
-    static void use(BucketConfig settings, Duration maxWait, Terminal terminal, Job job) throws IOException {
+record Source(Bucket bucket, ExecutorService requests, MeteredStore store) implements AutoCloseable {
+    static Source open(BucketConfig settings, Duration maxWait, Terminal terminal) {
+        MeteredStore store = new MeteredStore(settings);
+        Bucket bucket = new Bucket(settings.url(), store).with(Patience.upTo(maxWait, terminal.err()::println));
         ExecutorService requests = Executors.newFixedThreadPool(
                 BackupLimits.PARALLEL_REQUESTS, new DefaultThreadFactory("mini-kafka-bucket-request", true));
-        try (MeteredStore store = new MeteredStore(settings)) {
-            Patience patience = Patience.upTo(maxWait, terminal.err()::println);
-            job.run(new Source(new Bucket(settings.url(), store).with(patience), requests));
+        return new Source(bucket, requests, store);
+    }
+
+    @Override
+    public void close() {
+        try {
+            store.close();
         } finally {
             requests.shutdownNow();
         }

@@ -59,13 +59,9 @@ public final class StartRestore {
                 .toList());
         PrintStream log = new LogLines();
         Terminal terminal = new Terminal(log, log, Optional.empty());
-        try {
-            Source.use(
-                    bucket,
-                    options.maxWait(),
-                    terminal,
-                    source -> new DirectoryRestore(options, config, source, terminal)
-                            .runIn(folder, newest -> requireNamed(config, newest)));
+        try (Source source = Source.open(bucket, options.maxWait(), terminal)) {
+            new DirectoryRestore(options, config, source, terminal)
+                    .runIn(folder, newest -> requireNamed(config, newest));
         } catch (IOException e) {
             throw Failures.lasting(
                     "bucket.restore has failed: " + (e instanceof FileSystemException ? e : e.getMessage()));

@@ -2,24 +2,17 @@ package io.minikafka.broker.feature.bucket.restore;
 
 import io.minikafka.broker.config.BucketConfig;
 import io.minikafka.broker.config.CommandLineOptions;
-import io.minikafka.broker.feature.bucket.MeteredStore;
-import io.minikafka.broker.feature.bucket.core.BackupLimits;
-import io.minikafka.broker.feature.bucket.core.Bucket;
-import io.minikafka.broker.feature.bucket.core.Patience;
 import io.minikafka.broker.feature.bucket.restore.RestoreOptions.Flag;
 import io.minikafka.broker.tool.ExitStatus;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.text.StandardStreams;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.File;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 
 /** The command {@code bucket verify}. */
@@ -64,7 +57,9 @@ public final class VerifyCommand {
                     .orElseThrow(
                             () -> new ConfigException(
                                     "name the bucket as s3://BUCKET/PREFIX or file:///DIRECTORY, or give the broker's settings with --config FILE"));
-            return verify(settings, options, terminal) ? 0 : ExitStatus.FAILED;
+            try (Source source = Source.open(settings, options.maxWait(), terminal)) {
+                return TrialRestore.run(source, options, terminal) ? 0 : ExitStatus.FAILED;
+            }
         } catch (ConfigException e) {
             e.getMessage().lines().forEach(line -> err.println(NAME + ": " + line));
             return ExitStatus.USAGE;
@@ -93,17 +88,5 @@ public final class VerifyCommand {
             all.addAll(word.matches("\\w{2,}:/.*") ? List.of("--set", "bucket.url=" + word) : List.of(word));
         }
         return RestoreOptions.parse(all);
-    }
-
-    private static boolean verify(BucketConfig settings, RestoreOptions options, Terminal terminal) {
-        ExecutorService requests = Executors.newFixedThreadPool(
-                BackupLimits.PARALLEL_REQUESTS, new DefaultThreadFactory("mini-kafka-bucket-request", true));
-        try (MeteredStore store = new MeteredStore(settings)) {
-            Bucket bucket =
-                    new Bucket(settings.url(), store).with(Patience.upTo(options.maxWait(), terminal.err()::println));
-            return TrialRestore.run(new Source(bucket, requests), options, terminal);
-        } finally {
-            requests.shutdownNow();
-        }
     }
 }
