@@ -3,6 +3,7 @@ package io.minikafka.broker.feature.bucket;
 import io.minikafka.broker.clock.Lifetime;
 import io.minikafka.broker.config.BucketConfig;
 import io.minikafka.broker.feature.FeatureContext;
+import io.minikafka.broker.feature.bucket.Rounds.Caller;
 import io.minikafka.broker.feature.bucket.core.BackupLimits;
 import io.minikafka.broker.feature.bucket.core.Bucket;
 import io.minikafka.broker.feature.bucket.core.Catalog;
@@ -35,7 +36,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -94,7 +94,7 @@ public final class Backup implements AutoCloseable {
         this.peers = new BucketPeers(broker);
         this.pendingCommits = new PendingCommits(broker, peers);
         this.directory = new SharedDirectory(config, bucket, broker.config().brokerId(), threads.requests);
-        this.brokers = new ClusterBrokers(broker, peers, directory, steps::take);
+        this.brokers = new ClusterBrokers(broker, peers, directory, step -> steps.take(step, () -> {}));
         this.status = new BackupStatus(
                 config, owner, new UnsavedTime(owner, follower), broker.clock().clients());
         this.verifications = new Verifications(bucket, follower, owner, status, config, threads.verify);
@@ -102,13 +102,8 @@ public final class Backup implements AutoCloseable {
                 new Driver(bucket, brokers, follower, limits, broker.clock().clients(), random);
         FullStore fullStore =
                 new FullStore(bucket, brokers, limits.history(), broker.clock().clients(), random);
-        Sweeps sweeps = new Sweeps(
-                new Sweeper(bucket, owner, limits.historyMs()),
-                fullStore,
-                follower,
-                threads.sweep,
-                status,
-                limits.history());
+        Sweeps sweeps =
+                new Sweeps(new Sweeper(bucket, owner), fullStore, follower, threads.sweep, status, limits.history());
         this.rounds = new Rounds(driver, peers, sweeps, status, threads.driver, config.interval());
     }
 
@@ -191,10 +186,7 @@ public final class Backup implements AutoCloseable {
 
     /** What the newest restore point has of a partition. */
     public SavedRange savedRange(Partition replica) {
-        return follower.catalog()
-                .orElse(Catalog.EMPTY)
-                .partition(TieredPartitions.idOf(replica))
-                .range();
+        return follower.catalogOrEmpty().range(TieredPartitions.idOf(replica));
     }
 
     /** Describes each unfinished restore of a topic that the client may see. */
@@ -218,7 +210,7 @@ public final class Backup implements AutoCloseable {
     /** Serves a {@code bucketStep} of another broker, which has the same {@code bucket.url}. */
     public CompletableFuture<JsonObject> take(JsonObject request) {
         if (request.string("kind").equals(BucketPeers.LAST_SAVE)) {
-            return rounds.saveIfComplete(LAST_ROUND).thenApply(timeMs -> JsonObject.EMPTY);
+            return saveAtStop(Caller.STOPPING_CLUSTER_BROKER).thenApply(timeMs -> JsonObject.EMPTY);
         }
         if (request.string("kind").equals(BucketPeers.START_ROUND)) {
             rounds.runSoon();
@@ -231,21 +223,16 @@ public final class Backup implements AutoCloseable {
                 .thenApply(ClusterBrokers::asObject);
     }
 
-    /** Completes with the time of a restore point that has everything that was acknowledged before this call. */
-    public CompletableFuture<Long> save(Duration timeout) {
-        return save(timeout, rounds::save);
-    }
-
-    /** The same, but the backup continues without what the bucket has lost. */
-    public CompletableFuture<Long> saveAnew(Duration timeout) {
-        return save(timeout, rounds::saveAnew);
-    }
-
-    private CompletableFuture<Long> save(
-            Duration timeout, BiFunction<Duration, CompletableFuture<?>, CompletableFuture<Long>> round) {
+    /**
+     * Completes with the time of a restore point that has everything that was acknowledged before this call.
+     *
+     * @param beginsAnew whether the backup continues without what the bucket has lost
+     */
+    public CompletableFuture<Long> save(Duration timeout, boolean beginsAnew) {
         rounds.requireRoom();
         CompletableFuture<List<String>> uncommitted = pendingCommits.await(timeout);
-        return round.apply(timeout, uncommitted).thenApply(timeMs -> {
+        Caller caller = beginsAnew ? Caller.CLIENT_THAT_BEGINS_ANEW : Caller.CLIENT;
+        return rounds.save(caller, uncommitted, timeout).thenApply(timeMs -> {
             List<String> names = Failures.await(uncommitted); // it was done before the round began
             if (!names.isEmpty()) {
                 throw Failures.lasting(
@@ -254,6 +241,10 @@ public final class Backup implements AutoCloseable {
             }
             return timeMs;
         });
+    }
+
+    private CompletableFuture<Long> saveAtStop(Caller caller) {
+        return rounds.save(caller, CompletableFuture.completedFuture(null), LAST_ROUND);
     }
 
     public BackupStatus status() {
@@ -266,15 +257,14 @@ public final class Backup implements AutoCloseable {
 
     /** The size of the records in the newest restore point. */
     public long savedBytes() {
-        return follower.catalog().stream()
-                .flatMap(catalog -> catalog.partitions().values().stream())
+        return follower.catalogOrEmpty().partitions().values().stream()
                 .mapToLong(SavedPartition::bytes)
                 .sum();
     }
 
     /** The same for each topic that the client may see, in the order of their names. */
     public Map<String, Long> savedBytes(Access access) {
-        Catalog catalog = follower.catalog().orElse(Catalog.EMPTY);
+        Catalog catalog = follower.catalogOrEmpty();
         Map<String, Long> byTopic = new TreeMap<>();
         for (TopicImage topic : broker.metadata().topics(access)) {
             byTopic.put(
@@ -291,7 +281,7 @@ public final class Backup implements AutoCloseable {
     void saveBeforeHandOver() {
         try {
             if (peers.isDriver()) {
-                Failures.await(rounds.saveIfComplete(LAST_ROUND));
+                Failures.await(saveAtStop(Caller.STOPPING_CLUSTER_BROKER));
             } else {
                 Failures.await(peers.askForLastSave(LAST_ROUND));
             }
@@ -305,7 +295,7 @@ public final class Backup implements AutoCloseable {
     public void close() {
         try {
             if (isStarted && !broker.metadata().isCluster()) {
-                Failures.await(rounds.saveAtStop(LAST_ROUND));
+                Failures.await(saveAtStop(Caller.STOPPING_SINGLE_BROKER));
             }
         } catch (BrokerException e) {
             LOG.warn("The bucket lacks the last changes, which are saved after the next start: {}", e.getMessage());

@@ -113,14 +113,14 @@ final class ClusterBrokers implements Brokers {
             try {
                 Failures.await(changed.copy().orTimeout(SHORT_STEP.toMillis(), TimeUnit.MILLISECONDS));
             } catch (BrokerException e) {
-                throw Failures.repeat("the metadata of broker " + self() + " is older than that of the others");
+                throw Failures.repeat("the metadata of broker " + peers.self() + " is older than that of the others");
             }
         }
     }
 
     @Override
     public CompletableFuture<StepResult> ask(int id, Step step) {
-        if (id == self()) {
+        if (id == peers.self()) {
             return local.apply(step);
         }
         boolean usesStore = step.kind() == Step.Kind.FOLLOW || step.kind() == Step.Kind.UPLOAD;
@@ -131,9 +131,5 @@ final class ClusterBrokers implements Brokers {
 
     static JsonObject asObject(Json.Writer value) {
         return Json.readTrustedObject("step", new ByteArrayInputStream(Json.bytes(value)));
-    }
-
-    private int self() {
-        return broker.config().brokerId();
     }
 }

@@ -83,11 +83,9 @@ final class EmptyReplicas {
     }
 
     private boolean wouldReplaceBackup(Partition replica) {
-        Catalog catalog = follower.catalog().orElse(Catalog.EMPTY);
+        Catalog catalog = follower.catalogOrEmpty();
         return (catalog.isUnreadable()
-                        || catalog.partition(TieredPartitions.idOf(replica))
-                                .range()
-                                .hasRecords())
+                        || catalog.range(TieredPartitions.idOf(replica)).hasRecords())
                 && !owner.acceptsLoss(replica.id().toString());
     }
 

@@ -20,23 +20,15 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
-/** A partition that this broker leads, as a round sees it. It keeps the log and the leader epoch of the moment of its creation. */
-final class LedReplica implements LocalBroker.LedPartition {
-    private final Partition partition;
-    private final PartitionLog log;
-    private final int leaderEpoch;
-    private final PartitionId id;
-    private final LocalBroker.Kind kind;
-    private final Optional<String> refusal;
-
-    /** @param refusal why this replica cannot serve the partition. No snapshot offset is noted then */
+/**
+ * A partition that this broker leads, as a round sees it. It keeps the log and the leader epoch of the moment of its creation.
+ *
+ * @param refusal why this replica cannot serve the partition. No snapshot offset is noted then
+ */
+record LedReplica(Partition partition, int leaderEpoch, PartitionLog log, PartitionId id, Optional<String> refusal)
+        implements LocalBroker.LedPartition {
     LedReplica(Partition partition, Optional<String> refusal) {
-        this.refusal = refusal;
-        this.partition = partition;
-        this.leaderEpoch = partition.leaderEpoch();
-        this.log = partition.log();
-        this.id = TieredPartitions.idOf(partition);
-        this.kind = kindOf(partition.id().topic());
+        this(partition, partition.leaderEpoch(), partition.log(), TieredPartitions.idOf(partition), refusal);
     }
 
     static String remedyForEmptyLog(TopicPartition partition) {
@@ -50,31 +42,17 @@ final class LedReplica implements LocalBroker.LedPartition {
     }
 
     @Override
-    public PartitionId id() {
-        return id;
-    }
-
-    @Override
     public String name() {
         return partition.id().toString();
     }
 
     @Override
     public LocalBroker.Kind kind() {
-        return kind;
-    }
-
-    private static LocalBroker.Kind kindOf(String topic) {
-        return switch (topic) {
+        return switch (partition.id().topic()) {
             case TopicNames.CONSUMER_OFFSETS -> LocalBroker.Kind.OFFSETS;
             case TopicNames.SCHEMAS -> LocalBroker.Kind.SCHEMAS;
             default -> LocalBroker.Kind.RECORDS;
         };
-    }
-
-    @Override
-    public int leaderEpoch() {
-        return leaderEpoch;
     }
 
     @Override
@@ -104,7 +82,7 @@ final class LedReplica implements LocalBroker.LedPartition {
 
     @Override
     public PinnedLog pin() {
-        return new Pinned(new BackedUpLog(log).pin());
+        return new Pinned(partition, log, new BackedUpLog(log).pin());
     }
 
     @Override
@@ -112,13 +90,7 @@ final class LedReplica implements LocalBroker.LedPartition {
         new BackedUpLog(log).takeOutOfService(remedyForEmptyLog(partition.id()));
     }
 
-    private final class Pinned implements PinnedLog {
-        private final PinnedSegments segments;
-
-        Pinned(PinnedSegments segments) {
-            this.segments = segments;
-        }
-
+    private record Pinned(Partition partition, PartitionLog log, PinnedSegments segments) implements PinnedLog {
         @Override
         public long firstOffset() {
             return segments.firstOffset();

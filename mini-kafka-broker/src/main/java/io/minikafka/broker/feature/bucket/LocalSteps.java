@@ -26,10 +26,6 @@ record LocalSteps(
     /** After this time a broker frees the segments that it has pinned for a driver which has not come back. */
     private static final Duration ABANDONED_ROUND = Duration.ofSeconds(30);
 
-    CompletableFuture<StepResult> take(Step step) {
-        return take(step, () -> {});
-    }
-
     @SuppressWarnings("FutureReturnValueIgnored") // abandon throws nothing
     CompletableFuture<StepResult> take(Step step, Runnable check) {
         try {

@@ -41,7 +41,7 @@ final class RetentionGate {
     StepResult upload(Supplier<StepResult> upload) {
         OptionalLong opened = OptionalLong.empty();
         try {
-            Catalog catalog = follower.catalog().orElse(Catalog.EMPTY);
+            Catalog catalog = follower.catalogOrEmpty();
             boolean isDue = registry.partitions().stream().anyMatch(replica -> isDue(replica, catalog));
             if (isDue) {
                 bucket.requireNewest(catalog.head().id());
@@ -61,9 +61,8 @@ final class RetentionGate {
                 && registry.find(Access.BROKER, AclOperation.DELETE, id.topic(), id.partition())
                         .isPresent()
                 && replica.records()
-                        .isLocalRetentionDue(catalog.partition(TieredPartitions.idOf(replica))
-                                .range()
-                                .segmentEnd());
+                        .isLocalRetentionDue(
+                                catalog.range(TieredPartitions.idOf(replica)).segmentEnd());
     }
 
     /** A step has failed, perhaps because the bucket is gone. */

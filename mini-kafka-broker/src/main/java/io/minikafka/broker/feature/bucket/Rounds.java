@@ -56,10 +56,14 @@ final class Rounds {
     private long repeatingSinceNanos; // valid while repetitions is above 0
     private boolean isIncomplete; // the result of the last round
 
-    private enum Caller {
+    /** Who waits for a restore point. */
+    enum Caller {
         CLIENT,
+        /** The backup continues without what the bucket has lost. */
         CLIENT_THAT_BEGINS_ANEW,
+        /** It has no time to list the bucket. */
         STOPPING_SINGLE_BROKER,
+        /** It causes no incomplete restore point, and does not wait for a failure to pass. */
         STOPPING_CLUSTER_BROKER
     }
 
@@ -119,27 +123,8 @@ final class Rounds {
      *
      * @param ready only a round that begins after this future has completed counts
      */
-    CompletableFuture<Long> save(Duration timeout, CompletableFuture<?> ready) {
-        return await(Caller.CLIENT, ready, timeout);
-    }
-
-    /** The same, but the backup continues without what the bucket has lost. */
-    CompletableFuture<Long> saveAnew(Duration timeout, CompletableFuture<?> ready) {
-        return await(Caller.CLIENT_THAT_BEGINS_ANEW, ready, timeout);
-    }
-
-    /** The same for a single broker that stops. It has no time to list the bucket. */
-    CompletableFuture<Long> saveAtStop(Duration timeout) {
-        return await(Caller.STOPPING_SINGLE_BROKER, CompletableFuture.completedFuture(null), timeout);
-    }
-
-    /** The same for a broker of a cluster that stops. It causes no incomplete restore point, and does not wait for a failure to pass. */
-    CompletableFuture<Long> saveIfComplete(Duration timeout) {
-        return await(Caller.STOPPING_CLUSTER_BROKER, CompletableFuture.completedFuture(null), timeout);
-    }
-
     @SuppressWarnings("FutureReturnValueIgnored") // runSoon throws nothing
-    private CompletableFuture<Long> await(Caller caller, CompletableFuture<?> ready, Duration timeout) {
+    CompletableFuture<Long> save(Caller caller, CompletableFuture<?> ready, Duration timeout) {
         Waiter waiter = new Waiter(caller, ready, new CompletableFuture<>());
         waiting.add(waiter);
         ready.whenComplete((result, failure) -> runSoon());

@@ -64,7 +64,7 @@ final class Sweeps {
 
     /** After a round has found no room. Returns whether it has made some, so that the round should be repeated at once. */
     boolean freeRoom() {
-        Catalog catalog = follower.catalog().orElse(Catalog.EMPTY);
+        Catalog catalog = follower.catalogOrEmpty();
         try {
             if (fullStore.free(catalog)) {
                 status.freed(catalog.head());
@@ -88,9 +88,8 @@ final class Sweeps {
                 && !catalog.head().isTakeOver()) {
             historyMs = currentMs;
             dueMs = Long.MAX_VALUE;
-            sweeper.keep(historyMs);
-            running = CompletableFuture.supplyAsync(() -> sweeper.sweep(catalog, nowMs), thread)
-                    .whenComplete((result, failure) -> report(result, failure));
+            running = CompletableFuture.supplyAsync(() -> sweeper.sweep(catalog, nowMs, currentMs), thread)
+                    .whenComplete(this::report);
         }
     }
 

@@ -92,7 +92,7 @@ final class Verifications {
             toRecheck.addAll(state.damaged()); // the driver's knowledge of them has ended with the last process
             status.verified(state.last());
         }
-        Catalog catalog = follower.catalog().orElse(Catalog.EMPTY);
+        Catalog catalog = follower.catalogOrEmpty();
         if (config.verifyBytesPerSecond() == 0 || !status.isSaving() || catalog.mustBeFull()) {
             return POLL;
         }

@@ -38,22 +38,18 @@ public record BucketHandlers(Optional<Backup> backup, BucketPeers peers, Optiona
                         ? CompletableFuture.completedFuture(
                                 describe(exchange.client().access()))
                         : describeWithoutBucket());
-        Handler<SaveBucket.Request, SaveBucket.Result> save = (request, exchange) ->
-                exchange.replyWith(save(request, exchange.client().access()));
         Handler<BucketStep.Request, BucketStep.Result> step =
                 (request, exchange) -> exchange.replyWith(take(request.fields).thenApply(BucketStep.Result::new));
         dispatcher
                 .with(ApiMethod.DESCRIBE_BUCKET, describe)
-                .with(ApiMethod.SAVE_BUCKET, save)
+                .with(ApiMethod.SAVE_BUCKET, Handler.of(this::save))
                 .with(ApiMethod.BUCKET_STEP, step);
     }
 
     /** Throws nothing, because the audit log sees only what the future reports. */
-    private CompletableFuture<SaveBucket.Result> save(SaveBucket.Request request, Access access) {
+    private CompletableFuture<SaveBucket.Result> save(Access access, SaveBucket.Request request) {
         return CompletableFuture.completedFuture(Duration.ofMillis(request.timeoutMs))
-                .thenCompose(timeout -> request.beginAnew
-                        ? required().saveAnew(timeout)
-                        : required().save(timeout))
+                .thenCompose(timeout -> required().save(timeout, request.beginAnew))
                 .thenApply(SaveBucket.Result::new)
                 .exceptionally(thrown -> {
                     BrokerException failure = BrokerException.of(thrown);

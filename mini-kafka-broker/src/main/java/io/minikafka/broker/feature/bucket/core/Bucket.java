@@ -111,6 +111,11 @@ public final class Bucket {
         return findPoint(number, Optional.empty()).map(RestorePoint::head);
     }
 
+    /** Returns empty also if the restore point is damaged. */
+    Optional<PointHead> findIntactHead(long number) {
+        return Failures.unlessDamaged(() -> findHead(number));
+    }
+
     /** Returns a restore point without its remote segments, which take nearly all the memory of a full one. */
     RestorePoint outline(long number) {
         return findPoint(number, Optional.empty()).orElseThrow(() -> missing(ObjectKeys.point(number)));

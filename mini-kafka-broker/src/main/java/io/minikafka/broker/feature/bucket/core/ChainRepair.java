@@ -73,7 +73,7 @@ final class ChainRepair {
         unsaved.values().retainAll(catalog.head().unsaved().keySet());
         return rebuild.of(catalog.head(), unsaved.keySet()).partitions().entrySet().stream()
                 .anyMatch(one -> one.getValue().range().segmentEnd()
-                        > catalog.partition(one.getKey()).range().segmentEnd());
+                        > catalog.range(one.getKey()).segmentEnd());
     }
 
     private Map<PartitionId, String> tieredPartitions() {

@@ -1,6 +1,5 @@
 package io.minikafka.broker.feature.bucket.core;
 
-import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.record.RecordBatch;
 import io.minikafka.common.record.RecordBatches;
 import java.nio.ByteBuffer;
@@ -63,13 +62,8 @@ final class CommonSegments {
 
     /** A lost object has nothing in common with the log. */
     private static ByteBuffer batchesOf(Bucket bucket, PartitionId id, RemoteSegment segment) {
-        try {
-            return ByteBuffer.wrap(bucket.download(segment.object(id)), 0, segment.batchBytes());
-        } catch (BrokerException e) {
-            if (Failures.isDamage(e)) {
-                return ByteBuffer.allocate(0);
-            }
-            throw e;
-        }
+        return Failures.unlessDamaged(() -> Optional.of(bucket.download(segment.object(id))))
+                .map(content -> ByteBuffer.wrap(content, 0, segment.batchBytes()))
+                .orElse(ByteBuffer.allocate(0));
     }
 }

@@ -162,6 +162,6 @@ public final class Download {
     }
 
     private SavedRange rangeOf(PartitionId id) {
-        return chain.catalog().partition(id).range();
+        return chain.catalog().range(id);
     }
 }

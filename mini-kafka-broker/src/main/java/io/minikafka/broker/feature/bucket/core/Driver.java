@@ -286,13 +286,9 @@ public final class Driver {
         if (mayBeSwept && bucket.newestNumber() != head.number()) {
             return false;
         }
-        try {
-            return bucket.has(new PointId(head.number() - 1, head.previousTag()));
-        } catch (BrokerException e) {
-            if (Failures.isDamage(e)) {
-                return false;
-            }
-            throw e;
-        }
+        PointId predecessor = new PointId(head.number() - 1, head.previousTag());
+        return bucket.findIntactHead(predecessor.number())
+                .filter(found -> found.id().equals(predecessor))
+                .isPresent();
     }
 }

@@ -78,6 +78,14 @@ public final class Failures {
         return failure.code() == ErrorCode.NOT_LEADER_OR_FOLLOWER;
     }
 
+    /** Throws a failure that is repeatable, and returns the message of any other. */
+    static String messageUnlessRepeatable(BrokerException failure) {
+        if (isRepeatable(failure)) {
+            throw failure;
+        }
+        return failure.getMessage();
+    }
+
     /** Waits for {@code future}, and throws its failure as a {@link BrokerException}. */
     public static <T> T await(CompletableFuture<T> future) {
         try {

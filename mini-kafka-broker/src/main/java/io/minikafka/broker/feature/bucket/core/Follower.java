@@ -23,6 +23,10 @@ public final class Follower {
         return Optional.ofNullable(catalog);
     }
 
+    public Catalog catalogOrEmpty() {
+        return catalog().orElse(Catalog.EMPTY);
+    }
+
     /** See {@link SavedPartition#compactionLimit}. Nothing may be compacted before the catalog is loaded. */
     public long compactionLimit(PartitionId partition) {
         Catalog now = catalog;

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.ObjLongConsumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
@@ -169,13 +170,9 @@ public final class FullStore {
     }
 
     private void list(long fromRound, long toRound, Consumer<String> keys) {
-        TailListing.between(bucket, fromRound, toRound, (key, bytes) -> keys.accept(key));
-        bucket.list(ObjectKeys.SEGMENTS, key -> {
-            long round = ObjectKeys.roundOfData(key).orElse(-1);
-            if (fromRound <= round && round <= toRound) {
-                keys.accept(key);
-            }
-        });
+        ObjLongConsumer<String> objects = (key, bytes) -> keys.accept(key);
+        TailListing.between(bucket, fromRound, toRound, objects);
+        bucket.listSizes(ObjectKeys.SEGMENTS, TailListing.ofRounds(fromRound, toRound, objects));
     }
 
     /** Returns false if the object has to stay. It looks for a take-over each time, because the store has no room for a notice. */

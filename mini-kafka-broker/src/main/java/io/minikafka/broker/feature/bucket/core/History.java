@@ -29,7 +29,7 @@ final class History {
     Optional<PointHead> readBackTo(PointHead newest, Predicate<PointHead> isBoundary) {
         boolean isRemembered = !links.isEmpty();
         Optional<PointHead> boundary = walk(newest, isBoundary);
-        if (isRemembered && !links.isEmpty() && !isIntact(links.get(links.size() - 1).head)) {
+        if (isRemembered && !links.isEmpty() && !isIntact(links.getLast().head)) {
             links = List.of(); // it was damaged meanwhile, or another driver has swept it
             return walk(newest, isBoundary);
         }
@@ -100,6 +100,6 @@ final class History {
     }
 
     private Optional<PointHead> headOf(long number) {
-        return number < 1 ? Optional.empty() : Failures.unlessDamaged(() -> bucket.findHead(number));
+        return number < 1 ? Optional.empty() : bucket.findIntactHead(number);
     }
 }

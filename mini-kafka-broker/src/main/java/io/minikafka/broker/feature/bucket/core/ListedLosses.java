@@ -26,11 +26,11 @@ public final class ListedLosses {
 
     private void run(Bucket bucket, Chain chain, Set<PartitionId> partitions, Executor requests) {
         Catalog catalog = chain.catalog();
-        partitions.forEach(id -> positions.put(id, catalog.partition(id).range().startOffset()));
+        partitions.forEach(id -> positions.put(id, catalog.range(id).startOffset()));
         NeededObjects needed = new NeededObjects(catalog, positions);
         needed.segments().forEachRemaining(segment -> check(segment.pieces().get(0), segment));
-        positions.replaceAll((id, position) ->
-                Math.max(position, catalog.partition(id).range().segmentEnd()));
+        positions.replaceAll(
+                (id, position) -> Math.max(position, catalog.range(id).segmentEnd()));
         needed.tails(chain.points(bucket, requests)).forEachRemaining(tails -> {
             for (Piece piece : tails.pieces()) {
                 chain.unnamed(bucket, piece.partition(), positions.get(piece.partition()), piece.fromOffset())
@@ -39,7 +39,7 @@ public final class ListedLosses {
             }
         });
         positions.forEach((id, position) -> chain.unnamed(
-                        bucket, id, position, catalog.partition(id).range().endOffset())
+                        bucket, id, position, catalog.range(id).endOffset())
                 .ifPresent(found));
     }
 

@@ -55,7 +55,7 @@ final class NeededObjects {
     private Iterator<Needed> tailsOf(RestorePoint point) {
         Map<String, List<Piece>> byObject = new HashMap<>();
         for (PartitionChange change : point.changes()) {
-            SavedRange wanted = catalog.partition(change.id()).range();
+            SavedRange wanted = catalog.range(change.id());
             if (!fromOffsets.containsKey(change.id()) || point.head().number() < wanted.tailsSince()) {
                 continue;
             }

@@ -150,9 +150,8 @@ public final class Participant {
     /** A leader stores this before it confirms a deletion to its client. */
     private void noteDeletions(Catalog next) {
         boolean deletes = tiered.stream()
-                .filter(id -> next.partition(id).range().isTiered())
-                .anyMatch(id -> next.partition(id).range().startOffset()
-                        > catalog.partition(id).range().startOffset());
+                .filter(id -> next.range(id).isTiered())
+                .anyMatch(id -> next.range(id).startOffset() > catalog.range(id).startOffset());
         if (deletes || next.head().number() < owner.lastDeletion()) {
             owner.storeLastDeletion(next.head().number());
         }
@@ -222,7 +221,7 @@ public final class Participant {
         now.byPartition().forEach((id, snapshot) -> {
             now.logs.put(id, snapshot.partition().pin());
             epochs.put(id, snapshot.partition().leaderEpoch());
-            snapshot.start().firstNeeded(now.catalog.partition(id).range()).ifPresent(start -> starts.put(id, start));
+            snapshot.start().firstNeeded(now.catalog.range(id)).ifPresent(start -> starts.put(id, start));
         });
         return new StepResult(
                 Set.of(),

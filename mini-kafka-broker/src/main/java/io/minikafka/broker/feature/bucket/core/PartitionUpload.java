@@ -200,7 +200,7 @@ final class PartitionUpload {
         }
         int epoch = 0;
         if (!segments.isEmpty()) {
-            RemoteSegment last = segments.get(segments.size() - 1);
+            RemoteSegment last = segments.getLast();
             if (last.endOffset() == segmentEnd) {
                 return last.lastEpoch();
             }
@@ -264,8 +264,7 @@ final class PartitionUpload {
             return;
         }
         List<RemoteSegment> added = new ArrayList<>();
-        long next =
-                staged.isEmpty() ? startOffset : staged.get(staged.size() - 1).endOffset();
+        long next = staged.isEmpty() ? startOffset : staged.getLast().endOffset();
         while (next < segmentEnd && damage.isEmpty() && added.size() < maxObjects) {
             next = replacementFrom(next, added);
         }
@@ -300,10 +299,7 @@ final class PartitionUpload {
         try {
             return Optional.of(fromLog.get());
         } catch (BrokerException e) {
-            if (Failures.isRepeatable(e)) {
-                throw e;
-            }
-            damage = Optional.of(e.getMessage());
+            damage = Optional.of(Failures.messageUnlessRepeatable(e));
             return Optional.empty();
         }
     }

@@ -14,7 +14,7 @@ record PointNumbers(Bucket bucket) {
         List<Long> numbers = new ArrayList<>();
         bucket.listWhile(ObjectKeys.POINTS, keyBefore(from), page -> {
             add(page, numbers);
-            return numbers.isEmpty() || numbers.get(numbers.size() - 1) < to;
+            return numbers.isEmpty() || numbers.getLast() < to;
         });
         numbers.removeIf(number -> number > to);
         return numbers;
@@ -38,7 +38,7 @@ record PointNumbers(Bucket bucket) {
         for (long from = Math.max(1, guess); ; ) {
             List<Long> numbers = new ArrayList<>();
             boolean isLast = addPage(from, numbers);
-            seen = numbers.isEmpty() ? seen : numbers.get(numbers.size() - 1);
+            seen = numbers.isEmpty() ? seen : numbers.getLast();
             if (isLast && from <= seen + 1) {
                 return seen;
             }

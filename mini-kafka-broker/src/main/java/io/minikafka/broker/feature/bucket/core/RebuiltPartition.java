@@ -99,7 +99,7 @@ final class RebuiltPartition {
         if (all.isEmpty()) {
             return Optional.empty();
         }
-        int epoch = all.get(all.size() - 1).lastEpoch();
+        int epoch = all.getLast().lastEpoch();
         SavedRange range = new SavedRange(start, endOffset, endOffset, epoch, 0, 0, 0, 0, false, true);
         return Optional.of(new SavedPartition(range, all, List.of()));
     }

@@ -154,7 +154,7 @@ final class Round {
             return;
         }
         after.partitions().forEach((partition, assignment) -> {
-            SavedRange saved = catalog.partition(partition).range();
+            SavedRange saved = catalog.range(partition);
             if (unsaved.containsKey(assignment.name())
                     && (catalog.isUnreadable() || saved.endOffset() > saved.segmentEnd())) {
                 throw waitsFor(assignment.name());

@@ -41,9 +41,7 @@ public record SavedPartition(SavedRange range, List<RemoteSegment> segments, Lis
 
     /** Whether the bucket may have the only copy of records from {@code offset} on. */
     public boolean hasTieredRecordsFrom(long offset) {
-        return range.isTiered()
-                && !segments.isEmpty()
-                && segments.get(segments.size() - 1).endOffset() > offset;
+        return range.isTiered() && !segments.isEmpty() && segments.getLast().endOffset() > offset;
     }
 
     /** Returns the remote segments up to {@code offset}, which is at most their end. The last one may count only in part. */
@@ -60,7 +58,7 @@ public record SavedPartition(SavedRange range, List<RemoteSegment> segments, Lis
                 .takeWhile(segment -> segment.firstOffset() < offset)
                 .map(segment -> segment.endingAt(offset, maxEpoch))
                 .toList();
-        int lastEpoch = kept.isEmpty() ? -1 : kept.get(kept.size() - 1).lastEpoch();
+        int lastEpoch = kept.isEmpty() ? -1 : kept.getLast().lastEpoch();
         return new SavedPartition(
                 new SavedRange(range.startOffset(), offset, offset, lastEpoch, 0, 0, 0, 0, false, range.isTiered()),
                 kept,
@@ -72,16 +70,14 @@ public record SavedPartition(SavedRange range, List<RemoteSegment> segments, Lis
         if (!hasTieredRecordsFrom(0)) {
             return this;
         }
-        List<RemoteSegment> kept =
-                range.endOffset() > range.segmentEnd() ? List.of() : List.of(segments.get(segments.size() - 1));
+        List<RemoteSegment> kept = range.endOffset() > range.segmentEnd() ? List.of() : List.of(segments.getLast());
         long start = kept.isEmpty() ? range.segmentEnd() : kept.get(0).firstOffset();
         return new SavedPartition(range.from(start), kept, List.of());
     }
 
     /** Returns what is left without tail objects. */
     SavedPartition withoutTails(long point) {
-        int ofSegments =
-                segments.isEmpty() ? -1 : segments.get(segments.size() - 1).lastEpoch();
+        int ofSegments = segments.isEmpty() ? -1 : segments.getLast().lastEpoch();
         int lastEpoch = range.endOffset() == range.segmentEnd() ? range.lastEpoch() : ofSegments;
         return new SavedPartition(
                 new SavedRange(

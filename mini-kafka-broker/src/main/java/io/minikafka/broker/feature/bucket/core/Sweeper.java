@@ -17,7 +17,6 @@ public final class Sweeper {
     private final Bucket bucket;
     private final OwnerFile owner;
     private final History history;
-    private long historyMs;
     private long tailsSweptBefore;
     private long listsAllTailsAt; // the number of a boundary
 
@@ -30,20 +29,14 @@ public final class Sweeper {
      */
     public record Result(OptionalLong restorableFromMs, OptionalLong nextDueMs, Losses losses) {}
 
-    public Sweeper(Bucket bucket, OwnerFile owner, long historyMs) {
+    public Sweeper(Bucket bucket, OwnerFile owner) {
         this.bucket = bucket;
         this.owner = owner;
         this.history = new History(bucket);
-        this.historyMs = historyMs;
-    }
-
-    /** Sets the length of the history for the next sweeps. */
-    public void keep(long newHistoryMs) {
-        historyMs = newHistoryMs;
     }
 
     /** Sweeps the bucket. {@code catalog} is that of a restore point which this broker has written or continued. */
-    public Result sweep(Catalog catalog, long nowMs) {
+    public Result sweep(Catalog catalog, long nowMs, long historyMs) {
         Optional<PointHead> boundary =
                 history.readBackTo(catalog.head(), head -> head.isComplete() && nowMs - head.timeMs() >= historyMs);
         PointId firstKept = boundary.map(PointHead::id).orElse(PointId.NONE);

@@ -26,7 +26,8 @@ final class TailListing {
         }
     }
 
-    private static ObjLongConsumer<String> ofRounds(long from, long to, ObjLongConsumer<String> objects) {
+    /** Passes on only the objects that these rounds have written. */
+    static ObjLongConsumer<String> ofRounds(long from, long to, ObjLongConsumer<String> objects) {
         return (key, bytes) -> {
             long round = ObjectKeys.roundOfData(key).orElse(-1);
             if (from <= round && round <= to) {

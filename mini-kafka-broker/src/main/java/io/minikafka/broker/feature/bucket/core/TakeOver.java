@@ -24,7 +24,7 @@ public final class TakeOver {
     public static void requireNoneAfter(Bucket bucket, long seenNumber) {
         long number = bucket.newestNumber();
         while (number > seenNumber) {
-            Optional<PointHead> head = intact(bucket, number);
+            Optional<PointHead> head = bucket.findIntactHead(number);
             if (head.filter(PointHead::isTakeOver).isPresent()) {
                 throw Failures.lasting(
                         "another restore has taken " + bucket.url() + " over meanwhile, with restore point " + number
@@ -36,7 +36,7 @@ public final class TakeOver {
 
     /** The id of a restore point. Its tag is 0 if it is missing or damaged. */
     public static PointId idOf(Bucket bucket, long number) {
-        return intact(bucket, number).map(PointHead::id).orElse(new PointId(number, PointId.NONE.tag()));
+        return bucket.findIntactHead(number).map(PointHead::id).orElse(new PointId(number, PointId.NONE.tag()));
     }
 
     /**
@@ -78,9 +78,5 @@ public final class TakeOver {
             throw Failures.lasting("the restore point of " + Instant.ofEpochMilli(chosen.timeMs())
                     + " has left the history, and is being deleted. Choose a later time with --at");
         }
-    }
-
-    private static Optional<PointHead> intact(Bucket bucket, long number) {
-        return Failures.unlessDamaged(() -> bucket.findHead(number));
     }
 }

@@ -228,10 +228,7 @@ public final class Uploader {
                     ? Optional.of(gap(snapshot, saved))
                     : Optional.empty();
         } catch (BrokerException e) {
-            if (Failures.isRepeatable(e)) {
-                throw e;
-            }
-            return Optional.of(e.getMessage());
+            return Optional.of(Failures.messageUnlessRepeatable(e));
         }
     }
 
@@ -262,10 +259,7 @@ public final class Uploader {
         try {
             found = Continuation.of(saved, log, snapshot.start().localOffset(), isCompared);
         } catch (BrokerException e) {
-            if (Failures.isRepeatable(e)) {
-                throw e;
-            }
-            report.unsaved.put(partition.id(), e.getMessage());
+            report.unsaved.put(partition.id(), Failures.messageUnlessRepeatable(e));
             return Optional.empty();
         }
         if (found.verdict() == Verdict.CAME_BACK_EMPTY && !owner.acceptsLoss(partition.name())) {

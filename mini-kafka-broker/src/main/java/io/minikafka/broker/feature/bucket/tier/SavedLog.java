@@ -145,7 +145,7 @@ record SavedLog(
         if (partition.log().epochs().at(endOf(segment) - 1) == RecordBatch.NO_LEADER_EPOCH) {
             requireNoGap();
             List<RemoteSegment> rest = segmentsFrom(segment.firstOffset());
-            requireSameHistory(rest.get(rest.size() - 1));
+            requireSameHistory(rest.getLast());
         }
         return cache.read(idOf(segment), later, reader);
     }

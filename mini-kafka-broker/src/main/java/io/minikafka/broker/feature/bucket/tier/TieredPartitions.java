@@ -154,7 +154,7 @@ public final class TieredPartitions implements AutoCloseable {
     }
 
     private SavedPartition saved(PartitionId id) {
-        return follower.catalog().orElse(Catalog.EMPTY).partition(id);
+        return follower.catalogOrEmpty().partition(id);
     }
 
     /** See {@link LocalBroker#unreadableSegments}. */

@@ -177,11 +177,11 @@ final class BucketRacesTest {
     }
 
     private Sweeper sweeperOn(MemoryStore store) {
-        return new Sweeper(new Bucket("sim://bucket", store), cluster.owners.get(1), SimWorld.HISTORY_MS);
+        return new Sweeper(new Bucket("sim://bucket", store), cluster.owners.get(1));
     }
 
     private void sweep(Sweeper sweeper) {
-        sweeper.sweep(quiet.round().catalog(), quiet.world.nowMs);
+        sweeper.sweep(quiet.round().catalog(), quiet.world.nowMs, SimWorld.HISTORY_MS);
     }
 
     private void takeOver(Bucket bucket, PointChoice choice) {

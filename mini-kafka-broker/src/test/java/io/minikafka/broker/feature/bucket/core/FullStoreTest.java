@@ -137,8 +137,8 @@ final class FullStoreTest {
         });
 
         bucket.prepareForWrites();
-        new Sweeper(bucket, quiet.cluster.owners.get(1), SimWorld.HISTORY_MS)
-                .sweep(catalog, world.nowMs + SimWorld.HISTORY_MS);
+        new Sweeper(bucket, quiet.cluster.owners.get(1))
+                .sweep(catalog, world.nowMs + SimWorld.HISTORY_MS, SimWorld.HISTORY_MS);
 
         assertThat(quiet.store.content.keysBelow(ObjectKeys.POINTS)).containsExactly(ObjectKeys.point(4));
     }

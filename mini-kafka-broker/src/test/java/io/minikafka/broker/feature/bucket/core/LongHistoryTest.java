@@ -39,9 +39,9 @@ final class LongHistoryTest {
         SimBroker first = quiet.cluster.brokers.get(1);
         BackupLimits limits = BackupLimits.of(() -> historyMs, 1 << 20);
         Driver driver = new Driver(bucket, first, first.follower, limits, world.clock, world.random);
-        Sweeper sweeper = new Sweeper(bucket, quiet.cluster.owners.get(1), historyMs);
+        Sweeper sweeper = new Sweeper(bucket, quiet.cluster.owners.get(1));
         Runnable refused = () -> assertThatThrownBy(driver::round).hasMessageContaining("another data directory");
-        Runnable sweep = () -> sweeper.sweep(driver.round().catalog(), world.nowMs);
+        Runnable sweep = () -> sweeper.sweep(driver.round().catalog(), world.nowMs, historyMs);
 
         long start = store.requestsOf(refused);
         long stranger = store.requestsOf(refused);

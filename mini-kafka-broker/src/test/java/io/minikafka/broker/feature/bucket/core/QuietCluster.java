@@ -49,7 +49,7 @@ final class QuietCluster {
     }
 
     Sweeper.Result sweep() {
-        return new Sweeper(bucket, cluster.owners.get(1), SimWorld.HISTORY_MS).sweep(round().catalog(), world.nowMs);
+        return new Sweeper(bucket, cluster.owners.get(1)).sweep(round().catalog(), world.nowMs, SimWorld.HISTORY_MS);
     }
 
     String firstKey(String directory) {

@@ -41,7 +41,7 @@ final class SimBroker implements LocalBroker, Brokers {
         uploader = new Uploader(bucket, SimWorld.DIRECT, owner, world.limits, self);
         participant = new Participant(this, owner, follower, uploader);
         driver = new Driver(bucket, this, follower, world.limits, world.clock, world.random);
-        sweeper = new Sweeper(bucket, owner, SimWorld.HISTORY_MS);
+        sweeper = new Sweeper(bucket, owner);
     }
 
     private void await() {
@@ -90,7 +90,7 @@ final class SimBroker implements LocalBroker, Brokers {
         isSweeping = true;
         sweepDueMs = Long.MAX_VALUE;
         Optional<RuntimeException> failure = world.attempt(() -> {
-            Sweeper.Result result = sweeper.sweep(after.catalog(), after.timeMs());
+            Sweeper.Result result = sweeper.sweep(after.catalog(), after.timeMs(), SimWorld.HISTORY_MS);
             sweepDueMs = Math.min(sweepDueMs, result.nextDueMs().orElse(Long.MAX_VALUE));
             boolean isCurrent = after.catalog().head().number() == cluster.store.chain.newestNumber();
             world.check(
