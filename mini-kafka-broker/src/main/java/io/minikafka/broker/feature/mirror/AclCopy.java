@@ -49,11 +49,11 @@ record AclCopy(boolean hasAcls, boolean hasGroups, TargetCluster cluster) {
                     "ACLs are not copied while this broker has authorization=off", "start it with authorization=acl");
             return CompletableFuture.completedFuture(null);
         }
-        Set<Acl> ours = cluster.metadata().image().security().acls();
+        Set<Acl> ours = cluster.image().security().acls();
         Set<Acl> wanted = wanted(fromSource, ours, problems);
         Fingerprints fingerprints = new Fingerprints(cluster, mirror, MirrorHistory.Kind.ACLS);
         Set<Long> copied = fingerprints.stored();
-        Set<Long> ofOtherSources = cluster.metadata().image().mirrors().values().stream()
+        Set<Long> ofOtherSources = cluster.image().mirrors().values().stream()
                 .filter(other -> !other.sourceClusterId().equals(mirror.sourceClusterId()))
                 .flatMap(other -> other.history().copied(MirrorHistory.Kind.ACLS).stream())
                 .collect(Collectors.toSet());
@@ -93,26 +93,24 @@ record AclCopy(boolean hasAcls, boolean hasGroups, TargetCluster cluster) {
         }
         fromSource.unknown().forEach(acl -> problems.warnings.add("an ACL is not copied: " + acl));
         String unmatchable = " that are not copied, because only User:NAME, Group:NAME and IP addresses can match here";
-        name(problems.warnings::add, "ACLs" + unmatchable, those(invalid, acl -> !isDenial(acl)));
-        name(
-                fact -> problems.obstacle(fact, "replace them at the source"),
-                "denials" + unmatchable,
-                those(invalid, AclCopy::isDenial));
+        noteUncopied(invalid, unmatchable, "replace them at the source", problems);
         List<Acl> ofGroups = those(valid, acl -> acl.isForGroup() && !hasGroups && !ours.contains(acl));
         ofGroups.forEach(valid::remove);
         String claim = JwtConfig.GROUPS_CLAIM.name();
         String withoutGroups = " of groups of users that are not copied while this broker has no " + claim;
-        name(problems.warnings::add, "ACLs" + withoutGroups, those(ofGroups, acl -> !isDenial(acl)));
-        name(
-                fact -> problems.obstacle(fact, "set it, or replace them at the source"),
-                "denials" + withoutGroups,
-                those(ofGroups, AclCopy::isDenial));
+        noteUncopied(ofGroups, withoutGroups, "set it, or replace them at the source", problems);
         name(
                 problems.warnings::add,
                 "ACLs on the cluster are not copied; acls add grants them",
                 those(valid, acl -> !isCopied(acl) && !ours.contains(acl)));
         valid.removeIf(acl -> !isCopied(acl));
         return valid;
+    }
+
+    /** A missing denial is an obstacle, and a missing grant only a warning. */
+    private static void noteUncopied(List<Acl> acls, String why, String remedy, SyncProblems problems) {
+        name(problems.warnings::add, "ACLs" + why, those(acls, acl -> !isDenial(acl)));
+        name(fact -> problems.obstacle(fact, remedy), "denials" + why, those(acls, AclCopy::isDenial));
     }
 
     private CompletableFuture<?> change(List<Acl> acls, Function<List<Acl>, SecurityChange> change) {

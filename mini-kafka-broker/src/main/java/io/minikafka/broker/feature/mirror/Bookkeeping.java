@@ -71,7 +71,7 @@ final class Bookkeeping {
         abortingByMirror.values().forEach(aborting -> stores.add(storeAborts(aborting)));
         for (List<PartitionCopy> ofTopic : newsByTopic.values()) {
             if (stores.size() < TargetCluster.AT_ONCE) {
-                storeNews(ofTopic).ifPresent(stores::add);
+                stores.add(storeNews(ofTopic));
             }
         }
         if (!stores.isEmpty()) {
@@ -101,7 +101,7 @@ final class Bookkeeping {
     }
 
     /** Stores why partitions of one topic have stopped. If none has newly stopped, stores their progress. */
-    private Optional<CompletableFuture<?>> storeNews(List<PartitionCopy> ofTopic) {
+    private CompletableFuture<?> storeNews(List<PartitionCopy> ofTopic) {
         String mirror = ofTopic.get(0).mirror.name();
         String topic = ofTopic.get(0).partition.id().topic();
         String topicId = ofTopic.get(0).partition.topicId();
@@ -109,18 +109,18 @@ final class Bookkeeping {
                 .filter(Bookkeeping::hasUnstoredStop)
                 .collect(Collectors.toMap(copy -> copy.partition.id().partition(), copy -> copy.stopReason));
         if (!reasons.isEmpty()) {
-            return Optional.of(metadata.submit(new MirrorCommand.Stop(mirror, topic, topicId, reasons))
+            return metadata.submit(new MirrorCommand.Stop(mirror, topic, topicId, reasons))
                     .thenRun(() -> LOG.error(
                             "Mirror {} stops the partitions {} of topic {}: {}",
                             mirror,
                             reasons.keySet(),
                             topic,
-                            reasons.values().iterator().next())));
+                            reasons.values().iterator().next()));
         }
         Map<Integer, TopicMirror.Progress> progress = ofTopic.stream()
                 .collect(Collectors.toMap(
                         copy -> copy.partition.id().partition(),
                         copy -> copy.unstoredProgress().orElseThrow()));
-        return Optional.of(metadata.submit(new MirrorCommand.Advance(mirror, topic, topicId, progress)));
+        return metadata.submit(new MirrorCommand.Advance(mirror, topic, topicId, progress));
     }
 }

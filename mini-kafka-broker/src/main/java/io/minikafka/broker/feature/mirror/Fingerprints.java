@@ -22,11 +22,7 @@ record Fingerprints(TargetCluster cluster, MirrorImage mirror, MirrorHistory.Kin
     }
 
     Set<Long> stored() {
-        return cluster.metadata()
-                .image()
-                .existingMirror(mirror.name())
-                .history()
-                .copied(kind);
+        return cluster.image().existingMirror(mirror.name()).history().copied(kind);
     }
 
     /** Stores the fingerprints after the ACLs or configs were copied. If this write is lost, the next sync repeats it. */

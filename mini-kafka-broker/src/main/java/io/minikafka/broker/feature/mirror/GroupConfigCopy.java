@@ -32,12 +32,12 @@ record GroupConfigCopy(TargetCluster cluster, GroupChanges changes, GroupSetting
         }
         ConfigFollower follower = new ConfigFollower(
                 "group",
-                cluster.metadata().image().groupConfigs().byGroup().keySet(),
-                id -> cluster.metadata().image().groupConfigs().stored(id),
+                cluster.image().groupConfigs().byGroup().keySet(),
+                id -> cluster.image().groupConfigs().stored(id),
                 changes::alterIfUnchanged,
                 new Fingerprints(cluster, mirror, MirrorHistory.Kind.GROUP_CONFIGS),
                 problems);
-        Set<String> keepingRecords = cluster.metadata().image().topicsOf(mirror.name()).stream()
+        Set<String> keepingRecords = cluster.image().topicsOf(mirror.name()).stream()
                 .flatMap(topic -> QueueTopics.consumedBy(topic).stream())
                 .collect(Collectors.toSet());
         problems.beginAtFirstRecord.addAll(keepingRecords);
@@ -47,22 +47,17 @@ record GroupConfigCopy(TargetCluster cluster, GroupChanges changes, GroupSetting
         return source.groupConfigs(ids)
                 .thenCompose(all -> cluster.forEach(
                         List.copyOf(ids),
-                        id -> problems.attempt(
-                                follower.notCopied(id),
-                                CompletableFuture.completedFuture(all.get(id)).thenCompose(theirs -> {
-                                    Map<String, String> wanted = wanted(
-                                            theirs,
-                                            groups.byId().containsKey(id)
-                                                    ? decisiveDefaults(groups.byId()
-                                                            .get(id)
-                                                            .type())
-                                                    : Map.of());
-                                    Source.Config reset = theirs.values().get("share.auto.offset.reset");
-                                    if (reset != null && reset.value().equals("earliest")) {
-                                        problems.beginAtFirstRecord.add(id);
-                                    }
-                                    return follow(mirror, follower, id, wanted);
-                                }))))
+                        id -> problems.attempt(follower.notCopied(id), () -> {
+                            Source.Configs theirs = all.get(id);
+                            Source.Group group = groups.byId().get(id);
+                            Map<String, String> wanted =
+                                    wanted(theirs, group == null ? Map.of() : decisiveDefaults(group.type()));
+                            Source.Config reset = theirs.values().get("share.auto.offset.reset");
+                            if (reset != null && reset.value().equals("earliest")) {
+                                problems.beginAtFirstRecord.add(id);
+                            }
+                            return follow(mirror, follower, id, wanted);
+                        })))
                 .thenCompose(done -> follower.finish());
     }
 
@@ -72,7 +67,7 @@ record GroupConfigCopy(TargetCluster cluster, GroupChanges changes, GroupSetting
      */
     private CompletableFuture<Void> follow(
             MirrorImage mirror, ConfigFollower follower, String id, Map<String, String> theirs) {
-        MetadataImage image = cluster.metadata().image();
+        MetadataImage image = cluster.image();
         Map<String, String> ours = image.groupConfigs().stored(id);
         Map<String, String> wanted = image.groupConfigs()
                 .copyOf(
@@ -134,9 +129,7 @@ record GroupConfigCopy(TargetCluster cluster, GroupChanges changes, GroupSetting
 
     /** Returns the group's own configs at the source, and the source's defaults that differ from the {@code decisive} ones here. */
     static Map<String, String> wanted(Source.Configs theirs, Map<String, Integer> decisive) {
-        theirs.error().filter(error -> !isWithoutConfigs(error)).ifPresent(error -> {
-            throw error;
-        });
+        Source.throwIf(theirs.error().filter(error -> !isWithoutConfigs(error)));
         Map<String, String> wanted = new TreeMap<>();
         theirs.values().forEach((name, config) -> {
             boolean differs = decisive.containsKey(name)

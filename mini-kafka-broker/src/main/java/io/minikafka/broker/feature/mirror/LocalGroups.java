@@ -117,7 +117,7 @@ record LocalGroups(TargetCluster cluster) {
 
     CompletableFuture<MirrorOffsets.Result> serve(MirrorOffsets.Request request) {
         JsonObject in = request.fields;
-        MetadataImage image = cluster.metadata().image();
+        MetadataImage image = cluster.image();
         String mirror = image.existingMirror(in.string("mirror")).name();
         Predicate<String> topics = name -> image.topic(name)
                 .flatMap(TopicImage::mirror)
@@ -140,7 +140,7 @@ record LocalGroups(TargetCluster cluster) {
 
     /** Rejects a write from an abandoned sync or a former mirror controller, whose offsets may be older than those here. */
     private void requireCurrent(JsonObject in) {
-        MirrorImage mirror = cluster.metadata().image().existingMirror(in.string("mirror"));
+        MirrorImage mirror = cluster.image().existingMirror(in.string("mirror"));
         if (mirror.changedMs() != in.int64("changedMs") || !cluster.isMirrorController(in.int32("brokerId"))) {
             throw BrokerException.ofElement(
                     ErrorCode.NOT_CONTROLLER,

@@ -249,7 +249,7 @@ final class MirrorController {
         }
 
         private CompletableFuture<Void> finish() {
-            List<TopicImage> topics = cluster.metadata().image().topicsOf(mirror.name()).stream()
+            List<TopicImage> topics = cluster.image().topicsOf(mirror.name()).stream()
                     .filter(topic -> topic.mirror().orElseThrow().confirmed())
                     .toList();
             List<TopicPartition> partitions = topics.stream()

@@ -76,7 +76,7 @@ public final class MirrorFeature implements Feature {
             }
         };
         Handler<MirrorOffsets.Request, MirrorOffsets.Result> offsets =
-                (request, exchange) -> exchange.replyWith(mirrors().offsets(request));
+                (request, exchange) -> exchange.replyWith(parts.get().groups.serve(request));
         Handler<VerifyMirror.Request, VerifyMirror.Result> verify = (request, exchange) ->
                 exchange.replyWith(parts.get().verifier.get().verify(request));
         dispatcher
@@ -112,6 +112,7 @@ public final class MirrorFeature implements Feature {
         final ClientThread thread = new ClientThread("mini-kafka-mirror");
 
         final Mirrors mirrors;
+        final LocalGroups groups;
         final OnDemand<Verifier> verifier;
 
         Parts() {
@@ -140,6 +141,7 @@ public final class MirrorFeature implements Feature {
                                     target),
                             broker.clock()),
                     broker.folder().clusterId());
+            groups = new LocalGroups(target);
             verifier = new OnDemand<>(() -> new Verifier(target));
         }
 

@@ -8,7 +8,6 @@ import io.minikafka.broker.metadata.MirrorImage;
 import io.minikafka.common.api.AlterMirror;
 import io.minikafka.common.api.CreateMirror;
 import io.minikafka.common.api.DescribeMirrors;
-import io.minikafka.common.api.MirrorOffsets;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.mirror.MirrorChange.Action;
@@ -57,7 +56,7 @@ final class Mirrors implements AutoCloseable {
         cluster.loop().execute(() -> {
             updateControllers(
                     cluster.isMirrorController(cluster.brokerId())
-                            ? cluster.metadata().image().mirrors().values()
+                            ? cluster.image().mirrors().values()
                             : List.of());
         });
     }
@@ -145,11 +144,6 @@ final class Mirrors implements AutoCloseable {
         });
     }
 
-    /** Serves the mirror controller's request for the groups that this broker coordinates. */
-    public CompletableFuture<MirrorOffsets.Result> offsets(MirrorOffsets.Request request) {
-        return new LocalGroups(cluster).serve(request);
-    }
-
     private CompletableFuture<Reports> reports() {
         return Reports.gather(cluster, this::own);
     }
@@ -177,7 +171,7 @@ final class Mirrors implements AutoCloseable {
         }
         return cluster.metadata()
                 .check(image -> order(image.existingMirror(name), change, List.of()))
-                .thenApply(image -> cluster.metadata().image())
+                .thenApply(image -> cluster.image())
                 .thenComposeAsync(
                         image -> {
                             MirrorImage mirror = image.existingMirror(name);

@@ -17,8 +17,7 @@ interface OpenJobs {
 
     static OpenJobs of(TargetCluster cluster) {
         return (mirror, partition) -> {
-            List<String> queues = cluster.metadata()
-                    .image()
+            List<String> queues = cluster.image()
                     .topic(partition.topic())
                     .map(QueueTopics::consumedBy)
                     .orElse(List.of());

@@ -137,9 +137,7 @@ final class PartitionCopy {
                     ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                     "the topic was deleted at the source, or the mirror's user may not describe it; it stays here");
         }
-        if (!there.id().isEmpty()
-                && !topic.sourceTopicId().isEmpty()
-                && !there.id().equals(topic.sourceTopicId())) {
+        if (!TopicCopy.isSameTopic(topic, there)) {
             throw CopyRules.changed("the topic was deleted there and created again");
         }
         int number = partition.id().partition();

@@ -52,8 +52,7 @@ final class Round {
                             .copy(mirror, source, configured, theirs, problems)
                             .thenCompose(copied -> {
                                 // Read the topics first, so that no report is about an earlier topic of the same name.
-                                cluster.metadata()
-                                        .image()
+                                cluster.image()
                                         .topicsOf(mirror.name())
                                         .forEach(topic -> topics.put(topic.name(), topic));
                                 return reports.get();

@@ -47,10 +47,10 @@ final class SourceBounds {
 
     /** Passes the partition's offsets to {@code rules}, or throws the error that the source has returned for it. */
     void tell(CopyRules rules, TopicPartition partition, long nowMs) {
-        long start = required(earliest.get(partition));
+        long start = earliest.get(partition).orThrow();
         rules.listed(
                 start,
-                required(latest.get(partition)),
+                latest.get(partition).orThrow(),
                 rules.needsOffsetOfTime() ? firstWanted(partition, start) : -1,
                 epochEnd(partition),
                 nowMs);
@@ -59,10 +59,8 @@ final class SourceBounds {
     /** The old records of a compacted topic are still its state, so it is copied whole. */
     private long firstWanted(TopicPartition partition, long start) {
         Source.Configs ofTopic = configs.get(partition.topic());
-        if (ofTopic.error().isPresent()) {
-            throw ofTopic.error().get();
-        }
-        return ofTopic.isCompacted() ? start : required(ofTime.get(partition));
+        Source.throwIf(ofTopic.error());
+        return ofTopic.isCompacted() ? start : ofTime.get(partition).orThrow();
     }
 
     /** Returns -1 if the epoch's end is unknown or the error is permanent. The copy can usually compare its last batch instead. */
@@ -71,13 +69,6 @@ final class SourceBounds {
         return found == null
                         || found.error().filter(error -> !error.retriable()).isPresent()
                 ? -1
-                : required(found);
-    }
-
-    static long required(Source.Offset found) {
-        if (found.error().isPresent()) {
-            throw found.error().get();
-        }
-        return found.offset();
+                : found.orThrow();
     }
 }

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
@@ -78,7 +79,7 @@ record SourceCheck(String clusterId, List<String> topics, List<String> skipped, 
     static CompletableFuture<Void> noteUncopiedSchemas(
             TargetCluster cluster, Source source, Source.Cluster theirs, SyncProblems problems) {
         Source.Topic registry = theirs.topics().get(TopicNames.SCHEMAS);
-        boolean isCopied = cluster.metadata().image().mirrors().values().stream()
+        boolean isCopied = cluster.image().mirrors().values().stream()
                 .anyMatch(other -> other.sourceClusterId().equals(theirs.id())
                         && !other.schemasFrom().isEmpty());
         if (registry == null || !registry.internal() || isCopied) {
@@ -96,66 +97,53 @@ record SourceCheck(String clusterId, List<String> topics, List<String> skipped, 
 
     /** Checks that an existing mirror can reach its source with a new config. */
     static CompletableFuture<?> of(MirrorParts parts, MirrorImage mirror, Map<String, String> config) {
-        return using(
-                parts,
-                mirror.source(),
-                config,
-                mirror.schemasFrom(),
-                source -> source.metadata().thenAccept(theirs -> requireSameCluster(mirror, theirs)));
+        return using(parts, mirror.source(), config, mirror.schemasFrom(), (source, theirs) -> {
+            requireSameCluster(mirror, theirs);
+            return CompletableFuture.completedFuture(null);
+        });
     }
 
     static CompletableFuture<SourceCheck> of(MirrorParts parts, CreateMirror.Request mirror, String targetClusterId) {
-        return using(
-                parts,
-                mirror.source,
-                mirror.sourceConfig,
-                mirror.schemasFrom,
-                source -> source.metadata().thenCompose(theirs -> {
-                    if (theirs.id().equals(targetClusterId)) {
-                        throw new BrokerException(
-                                ErrorCode.INVALID_CONFIG,
-                                mirror.source + " is this cluster itself (" + targetClusterId
-                                        + "); allowed: another cluster");
-                    }
-                    SyncProblems problems = new SyncProblems();
-                    List<String> matching = TopicCopy.matching(mirror.topicPattern, theirs);
-                    if (matching.isEmpty()) {
-                        problems.warnings.add("the source has no topic "
-                                + (mirror.topicPattern.isEmpty()
-                                        ? ""
-                                        : "whose whole name matches " + mirror.topicPattern + " and ")
-                                + "that its user may describe; such topics are copied when they appear");
-                    }
-                    Set<String> copied = new TreeSet<>();
-                    return parts.cluster()
-                            .forEach(
-                                    matching,
-                                    name -> problems.attempt(
-                                            "topic " + name,
-                                            parts.topics()
-                                                    .isSkipped(
-                                                            theirs.id(),
-                                                            theirs.topics().get(name),
-                                                            problems)
-                                                    .thenApply(skipped -> skipped || copied.add(name))))
-                            .thenCompose(sorted -> CompletableFuture.allOf(
-                                    source.configs(copied).thenAccept(all -> checkConfigs(mirror, all, problems)),
-                                    tryReading(
-                                            source,
-                                            copied.stream()
-                                                    .map(theirs.topics()::get)
-                                                    .toList()),
-                                    checkHidden(source, mirror, matching, copied, problems),
-                                    mirror.schemasFrom.isEmpty()
-                                            ? noteUncopiedSchemas(parts.cluster(), source, theirs, problems)
-                                            : CompletableFuture.completedFuture(null),
-                                    mirror.acls ? source.acls() : CompletableFuture.completedFuture(null)))
-                            .thenApply(tried -> new SourceCheck(
-                                    theirs.id(),
-                                    List.copyOf(copied),
-                                    List.copyOf(problems.skipped),
-                                    ShortLists.limited(problems.all())));
-                }));
+        return using(parts, mirror.source, mirror.sourceConfig, mirror.schemasFrom, (source, theirs) -> {
+            if (theirs.id().equals(targetClusterId)) {
+                throw new BrokerException(
+                        ErrorCode.INVALID_CONFIG,
+                        mirror.source + " is this cluster itself (" + targetClusterId + "); allowed: another cluster");
+            }
+            return tryAll(parts, mirror, source, theirs);
+        });
+    }
+
+    private static CompletableFuture<SourceCheck> tryAll(
+            MirrorParts parts, CreateMirror.Request mirror, Source source, Source.Cluster theirs) {
+        SyncProblems problems = new SyncProblems();
+        List<String> matching = TopicCopy.matching(mirror.topicPattern, theirs);
+        if (matching.isEmpty()) {
+            problems.warnings.add("the source has no topic "
+                    + (mirror.topicPattern.isEmpty() ? "" : "whose whole name matches " + mirror.topicPattern + " and ")
+                    + "that its user may describe; such topics are copied when they appear");
+        }
+        Set<String> copied = new TreeSet<>();
+        Function<String, CompletableFuture<?>> addUnlessSkipped = name -> parts.topics()
+                .isSkipped(theirs.id(), theirs.topics().get(name), problems)
+                .thenApply(skipped -> skipped || copied.add(name));
+        return parts.cluster()
+                .forEach(matching, name -> problems.attempt("topic " + name, addUnlessSkipped.apply(name)))
+                .thenCompose(sorted -> CompletableFuture.allOf(
+                        source.configs(copied).thenAccept(all -> checkConfigs(mirror, all, problems)),
+                        tryReading(
+                                source,
+                                copied.stream().map(theirs.topics()::get).toList()),
+                        checkHidden(source, mirror, matching, copied, problems),
+                        mirror.schemasFrom.isEmpty()
+                                ? noteUncopiedSchemas(parts.cluster(), source, theirs, problems)
+                                : CompletableFuture.completedFuture(null),
+                        mirror.acls ? source.acls() : CompletableFuture.completedFuture(null)))
+                .thenApply(tried -> new SourceCheck(
+                        theirs.id(),
+                        List.copyOf(copied),
+                        List.copyOf(problems.skipped),
+                        ShortLists.limited(problems.all())));
     }
 
     private static CompletableFuture<Void> checkHidden(
@@ -190,9 +178,11 @@ record SourceCheck(String clusterId, List<String> topics, List<String> skipped, 
             String servers,
             Map<String, String> config,
             String schemasFrom,
-            Function<Source, CompletableFuture<T>> check) {
+            BiFunction<Source, Source.Cluster, CompletableFuture<T>> check) {
         Source source = open(servers, config, parts.cluster().loop());
-        CompletableFuture<T> checked = CompletableFuture.completedFuture(source).thenCompose(check);
+        CompletableFuture<T> checked = CompletableFuture.completedFuture(source)
+                .thenCompose(Source::metadata)
+                .thenCompose(theirs -> check.apply(source, theirs));
         return parts.cluster()
                 .onLoop(checked)
                 .whenComplete((result, failure) -> source.close())
@@ -227,8 +217,6 @@ record SourceCheck(String clusterId, List<String> topics, List<String> skipped, 
     }
 
     private static void requireAllowed(Optional<BrokerException> error) {
-        if (error.isPresent() && error.get().code() == ErrorCode.TOPIC_AUTHORIZATION_FAILED) {
-            throw error.get();
-        }
+        Source.throwIf(error.filter(refusal -> refusal.code() == ErrorCode.TOPIC_AUTHORIZATION_FAILED));
     }
 }

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -109,6 +110,11 @@ final class SyncProblems {
             }
             return null;
         });
+    }
+
+    /** The same for a step that may also throw. */
+    CompletableFuture<Void> attempt(String what, Supplier<CompletableFuture<?>> step) {
+        return attempt(what, CompletableFuture.completedFuture(step).thenCompose(Supplier::get));
     }
 
     void failed(String what, BrokerException failure) {

@@ -17,6 +17,7 @@ import io.minikafka.common.api.ApiRequest;
 import io.minikafka.common.api.ListOffsets;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.RpcError;
 import io.netty.channel.EventLoop;
 import java.time.Duration;
 import java.util.List;
@@ -61,6 +62,10 @@ record TargetCluster(
         return future.whenCompleteAsync((result, failure) -> {}, loop);
     }
 
+    MetadataImage image() {
+        return metadata.image();
+    }
+
     CompletableFuture<MetadataImage> submit(MetadataCommand command) {
         return onLoop(metadata.submit(command));
     }
@@ -99,9 +104,7 @@ record TargetCluster(
                         registry.partition(Access.BROKER, AclOperation.DESCRIBE, partition)
                                 .highWatermark()),
                 leader -> peers.ask(leader, request, TIMEOUT).thenApply(result -> {
-                    result.partitions.get(0).error.ifPresent(error -> {
-                        throw error.exception();
-                    });
+                    RpcError.throwIf(result.partitions.get(0).error);
                     return result.partitions.get(0).offset;
                 }));
     }

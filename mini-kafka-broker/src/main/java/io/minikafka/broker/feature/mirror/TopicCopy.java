@@ -82,19 +82,14 @@ record TopicCopy(TargetCluster cluster, Topics topics, TopicChanges changes, Top
             Source.Configured configured,
             Source.Cluster theirs,
             SyncProblems problems) {
-        Set<String> names = wanted(mirror, cluster.metadata().image(), configured, theirs);
+        Set<String> names = wanted(mirror, cluster.image(), configured, theirs);
         return source.configsWithGrowth(names)
                 .thenCompose(configs -> cluster.forEach(
                                 List.copyOf(names),
                                 name -> problems.attempt(
                                         "topic " + name + " is not copied",
-                                        CompletableFuture.completedFuture(configs.get(name))
-                                                .thenCompose(found -> copy(
-                                                        mirror,
-                                                        name,
-                                                        theirs.topics().get(name),
-                                                        found,
-                                                        problems))))
+                                        () -> copy(
+                                                mirror, name, theirs.topics().get(name), configs.get(name), problems)))
                         .thenCompose(copied -> problems.attempt(
                                 "the topic configs for queues and durability are not copied",
                                 copySharedConfigs(mirror, configs, problems))));
@@ -102,7 +97,7 @@ record TopicCopy(TargetCluster cluster, Topics topics, TopicChanges changes, Top
 
     private CompletableFuture<?> copySharedConfigs(
             MirrorImage mirror, Map<String, Source.Configs> theirs, SyncProblems problems) {
-        List<String> names = cluster.metadata().image().topicsOf(mirror.name()).stream()
+        List<String> names = cluster.image().topicsOf(mirror.name()).stream()
                 .filter(topic -> topic.mirror().orElseThrow().confirmed())
                 .map(TopicImage::name)
                 .toList();
@@ -163,7 +158,7 @@ record TopicCopy(TargetCluster cluster, Topics topics, TopicChanges changes, Top
 
     private Map<String, String> sharedConfigs(String topic) {
         Map<String, String> configs = new TreeMap<>(
-                cluster.metadata().image().topic(topic).map(TopicImage::configs).orElse(Map.of()));
+                cluster.image().topic(topic).map(TopicImage::configs).orElse(Map.of()));
         configs.keySet().retainAll(SHARED_CONFIGS);
         return configs;
     }
@@ -172,7 +167,7 @@ record TopicCopy(TargetCluster cluster, Topics topics, TopicChanges changes, Top
     private CompletableFuture<?> copy(
             MirrorImage image, String name, Source.Topic theirs, Source.Configs configs, SyncProblems problems) {
         String mirror = image.name();
-        TopicImage ours = cluster.metadata().image().topic(name).orElse(null);
+        TopicImage ours = cluster.image().topic(name).orElse(null);
         if (theirs == null
                 && configs.error()
                         .filter(error -> error.code() == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION)
@@ -183,9 +178,7 @@ record TopicCopy(TargetCluster cluster, Topics topics, TopicChanges changes, Top
             }
             return CompletableFuture.completedFuture(null);
         }
-        if (configs.error().isPresent()) {
-            throw configs.error().get(); // with default configs, the topic could lose records after the promotion
-        }
+        Source.throwIf(configs.error()); // with default configs, the topic could lose records after the promotion
         if (theirs == null || theirs.leaders().isEmpty()) {
             throw new BrokerException(ErrorCode.LEADER_NOT_AVAILABLE, "the source does not serve it yet");
         }
@@ -237,7 +230,7 @@ record TopicCopy(TargetCluster cluster, Topics topics, TopicChanges changes, Top
 
     /** Whether a topic here prevents the copy of the source's topic. If so, the reason is added to {@code problems}. */
     CompletableFuture<Boolean> isSkipped(String sourceClusterId, Source.Topic theirs, SyncProblems problems) {
-        MetadataImage image = cluster.metadata().image();
+        MetadataImage image = cluster.image();
         TopicImage ours = image.topic(theirs.name()).orElse(null);
         String skipped = "topic " + theirs.name() + " is not copied: ";
         String remedy = remedy(image, sourceClusterId, theirs.name());
@@ -308,7 +301,7 @@ record TopicCopy(TargetCluster cluster, Topics topics, TopicChanges changes, Top
     /** The configs to copy: those that are set at the source, and the source's defaults where ours differ. */
     private Map<String, String> followed(
             String topic, Source.Configs configs, Map<String, String> stored, SyncProblems problems) {
-        Map<String, String> ours = defaults.with(cluster.metadata().image().brokerConfigs());
+        Map<String, String> ours = defaults.with(cluster.image().brokerConfigs());
         Map<String, String> followed = new TreeMap<>();
         new TreeMap<>(configs.values()).forEach((name, config) -> {
             if (!TopicMirror.FOLLOWED_CONFIGS.contains(name)) {

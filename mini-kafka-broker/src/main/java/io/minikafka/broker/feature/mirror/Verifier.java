@@ -59,7 +59,7 @@ final class Verifier implements AutoCloseable {
     }
 
     public CompletableFuture<VerifyMirror.Result> verify(VerifyMirror.Request request) {
-        MetadataImage image = cluster.metadata().image();
+        MetadataImage image = cluster.image();
         MirrorImage mirror = image.existingMirror(request.name);
         if (mirror.state().hasEnded()) {
             throw new BrokerException(

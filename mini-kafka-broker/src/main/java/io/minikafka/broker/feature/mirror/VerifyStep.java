@@ -60,7 +60,8 @@ final class VerifyStep {
     }
 
     private CompletableFuture<Long> offsetAtSource(long timestamp) {
-        return source.offsets(List.of(id), timestamp).thenApply(found -> SourceBounds.required(found.get(id)));
+        return source.offsets(List.of(id), timestamp)
+                .thenApply(found -> found.get(id).orThrow());
     }
 
     private CompletableFuture<JsonObject> compare(long start, long end, long sourceStart, long sourceEnd) {
@@ -121,9 +122,7 @@ final class VerifyStep {
     private ByteBuffer batchesOf(Source.Fetched fetched, long from, long upTo, boolean mayHaveGap) {
         for (Source.Part part : fetched.parts()) {
             if (part.partition().equals(id)) {
-                if (part.error().isPresent()) {
-                    throw part.error().get();
-                }
+                Source.throwIf(part.error());
                 if (part.batches().hasRemaining() || (mayHaveGap && part.highWatermark() >= upTo)) {
                     return part.batches();
                 }

@@ -262,7 +262,7 @@ record KafkaSource(SourceBrokers brokers) implements Source {
 
     @Override
     public CompletableFuture<Map<String, Configs>> configs(Collection<String> topics) {
-        return SourceSettings.configs(brokers, SourceSettings.Resource.TOPIC, List.copyOf(topics));
+        return SourceSettings.configs(brokers, SourceSettings.Resource.TOPIC, List.copyOf(topics), null);
     }
 
     @Override

@@ -34,6 +34,13 @@ public interface Source extends AutoCloseable {
         return new KafkaSource(new SourceBrokers(config, loop));
     }
 
+    /** Throws the error that the source has returned for a part of a request. */
+    static void throwIf(Optional<BrokerException> error) {
+        if (error.isPresent()) {
+            throw error.get();
+        }
+    }
+
     /** All topics that the user may describe. */
     CompletableFuture<Cluster> metadata();
 
@@ -103,7 +110,12 @@ public interface Source extends AutoCloseable {
     record Leader(int id, int epoch) {}
 
     /** The offset is -1 after an error, and if no record is as late as the timestamp. */
-    record Offset(long offset, Optional<BrokerException> error) {}
+    record Offset(long offset, Optional<BrokerException> error) {
+        public long orThrow() {
+            throwIf(error);
+            return offset;
+        }
+    }
 
     /** {@code topicId} and {@code leaderEpoch} are those of {@link #metadata}: the source refuses others. */
     record Wanted(TopicPartition partition, String topicId, int leaderEpoch, long offset, int maxBytes) {}

@@ -79,8 +79,6 @@ final class SourceErrors {
 
     /** Throws unless the code is 0. */
     static void check(short number, String action, Object object, String permission) {
-        of(number, action, object, permission).ifPresent(error -> {
-            throw error;
-        });
+        Source.throwIf(of(number, action, object, permission));
     }
 }

@@ -6,6 +6,7 @@ import io.minikafka.broker.feature.mirror.source.Source.Configs;
 import io.minikafka.broker.feature.mirror.source.Source.Configured;
 import io.minikafka.broker.feature.mirror.source.Source.Listing;
 import io.minikafka.broker.feature.mirror.source.Source.Origin;
+import io.minikafka.broker.kafka.Messages;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.AclPermission;
@@ -58,14 +59,10 @@ final class SourceSettings {
 
     private SourceSettings() {}
 
-    static CompletableFuture<Map<String, Configs>> configs(SourceBrokers brokers, Resource type, List<String> names) {
-        return configs(brokers, type, names, null);
-    }
-
     /** Asks for {@code keys} in a second request, because some configs are only described when they are asked for by name. */
     static CompletableFuture<Map<String, Configs>> configsWith(
             SourceBrokers brokers, Resource type, List<String> names, List<String> keys) {
-        return configs(brokers, type, names)
+        return configs(brokers, type, names, null)
                 .thenCompose(all -> configs(brokers, type, names, keys).thenApply(named -> {
                     all.replaceAll((name, usual) -> usual.with(named.get(name)));
                     return all;
@@ -73,28 +70,29 @@ final class SourceSettings {
     }
 
     /** @param keys null for all */
-    private static CompletableFuture<Map<String, Configs>> configs(
+    static CompletableFuture<Map<String, Configs>> configs(
             SourceBrokers brokers, Resource type, List<String> names, List<String> keys) {
         Map<String, Configs> all = new HashMap<>();
         CompletableFuture<?> previous = CompletableFuture.completedFuture(null);
         for (int from = 0; from < names.size(); from += NAMES_IN_A_REQUEST) {
-            DescribeConfigsRequest request = new DescribeConfigsRequest();
-            request.resources = names.stream()
-                    .skip(from)
-                    .limit(NAMES_IN_A_REQUEST)
-                    .map(name -> {
-                        var resource = new DescribeConfigsRequest.DescribeConfigsResource();
-                        resource.resourceType = type.code;
-                        resource.resourceName = name;
-                        resource.configurationKeys = keys;
-                        return resource;
-                    })
-                    .toList();
+            List<String> some = names.subList(from, Math.min(names.size(), from + NAMES_IN_A_REQUEST));
+            DescribeConfigsRequest request = describing(type.code, some, keys);
             previous = previous.thenCompose(done -> brokers.any(link -> link.ask(DescribeConfigsRequest.API, request)))
                     .thenAccept(response ->
                             response.results.forEach(each -> all.put(each.resourceName, configs(type, each))));
         }
         return previous.thenApply(done -> all);
+    }
+
+    private static DescribeConfigsRequest describing(byte type, List<String> names, List<String> keys) {
+        DescribeConfigsRequest request = new DescribeConfigsRequest();
+        request.resources =
+                Messages.each(names, DescribeConfigsRequest.DescribeConfigsResource::new, (name, resource) -> {
+                    resource.resourceType = type;
+                    resource.resourceName = name;
+                    resource.configurationKeys = keys;
+                });
+        return request;
     }
 
     private static Configs configs(Resource type, DescribeConfigsResult result) {
@@ -220,12 +218,8 @@ final class SourceSettings {
         return brokers.metadata(List.of())
                 .thenCompose(cluster -> {
                     int broker = cluster.brokers.get(0).nodeId;
-                    var resource = new DescribeConfigsRequest.DescribeConfigsResource();
-                    resource.resourceType = BROKER_RESOURCE;
-                    resource.resourceName = Integer.toString(broker);
-                    resource.configurationKeys = List.of(AUTHORIZER);
-                    DescribeConfigsRequest request = new DescribeConfigsRequest();
-                    request.resources = List.of(resource);
+                    DescribeConfigsRequest request =
+                            describing(BROKER_RESOURCE, List.of(Integer.toString(broker)), List.of(AUTHORIZER));
                     return brokers.of(broker, link -> link.ask(DescribeConfigsRequest.API, request));
                 })
                 .thenApply(response -> response.results.stream()
