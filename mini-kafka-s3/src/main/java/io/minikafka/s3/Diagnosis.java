@@ -29,23 +29,13 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
  * it takes only the status, the error code, the region and known words from a response, and
  * never keeps the SDK's exception as a cause.
  */
-final class Diagnosis {
+record Diagnosis(Location location, HttpsProxy proxy, Duration patience) {
     private static final int MAX_CAUSES = 20;
     private static final Pattern KMS_ACTION = Pattern.compile("kms:(GenerateDataKey|Decrypt)");
     private static final Pattern PROXY_STATUS =
             Pattern.compile("Unable to tunnel through proxy.*HTTP/1\\.\\d (\\d{3})");
     private static final String CREDENTIALS =
             "check AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or the broker's profile or role";
-
-    private final Location location;
-    private final HttpsProxy proxy;
-    private final Duration patience;
-
-    Diagnosis(Location location, HttpsProxy proxy, Duration patience) {
-        this.proxy = proxy;
-        this.location = location;
-        this.patience = patience;
-    }
 
     /** Returns S3's error code, or an empty string if the response has none. */
     static String code(S3Exception e) {

@@ -25,7 +25,8 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.utils.Md5Utils;
 
 /** The objects below one prefix of an S3 bucket. It sends each request once, because its caller repeats them. Threads: any. */
-final class S3Store implements ObjectStore {
+record S3Store(Location location, S3Client client, Transport transport, Credentials credentials, Diagnosis diagnosis)
+        implements ObjectStore {
     private static final int PRECONDITION_FAILED = 412;
 
     /**
@@ -34,23 +35,8 @@ final class S3Store implements ObjectStore {
      */
     private static final long EXPECT_CONTINUE_BYTES = 128 << 10;
 
-    private final Location location;
-    private final S3Client client;
-    private final Transport transport;
-    private final Credentials credentials;
-    private final Diagnosis diagnosis;
-
     private interface Request<T> {
         T send() throws IOException;
-    }
-
-    private S3Store(
-            Location location, S3Client client, Transport transport, Credentials credentials, Diagnosis diagnosis) {
-        this.location = location;
-        this.client = client;
-        this.transport = transport;
-        this.credentials = credentials;
-        this.diagnosis = diagnosis;
     }
 
     /**

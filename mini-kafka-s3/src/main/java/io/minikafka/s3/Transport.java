@@ -50,7 +50,7 @@ final class Transport implements SdkHttpClient {
     @Override
     public ExecutableHttpRequest prepareRequest(HttpExecuteRequest request) {
         return request.contentStreamProvider().isPresent()
-                ? WatchedUpload.prepare(http, request, watchdog, patience)
+                ? new WatchedUpload(http, request, watchdog, patience)
                 : http.prepareRequest(request);
     }
 

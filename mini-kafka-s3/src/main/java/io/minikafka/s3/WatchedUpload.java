@@ -30,18 +30,7 @@ final class WatchedUpload implements ExecutableHttpRequest {
     private final Duration patience;
     private volatile boolean hasStalled; // written by the watchdog
 
-    private WatchedUpload(
-            ExecutableHttpRequest request,
-            AtomicLong progressNanos,
-            ScheduledExecutorService watchdog,
-            Duration patience) {
-        this.request = request;
-        this.progressNanos = progressNanos;
-        this.watchdog = watchdog;
-        this.patience = patience;
-    }
-
-    static WatchedUpload prepare(
+    WatchedUpload(
             SdkHttpClient http, HttpExecuteRequest request, ScheduledExecutorService watchdog, Duration patience) {
         ContentStreamProvider body = request.contentStreamProvider().orElseThrow();
         AtomicLong progressNanos = new AtomicLong();
@@ -49,7 +38,10 @@ final class WatchedUpload implements ExecutableHttpRequest {
                 .request(request.httpRequest())
                 .contentStreamProvider(() -> observe(body.newStream(), progressNanos))
                 .build();
-        return new WatchedUpload(http.prepareRequest(observed), progressNanos, watchdog, patience);
+        this.request = http.prepareRequest(observed);
+        this.progressNanos = progressNanos;
+        this.watchdog = watchdog;
+        this.patience = patience;
     }
 
     private static InputStream observe(InputStream body, AtomicLong progressNanos) {

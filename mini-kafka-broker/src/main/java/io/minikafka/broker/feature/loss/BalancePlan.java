@@ -27,8 +27,7 @@ final class BalancePlan {
     private final Map<TopicPartition, List<Integer>> replicas;
     private final Map<Integer, Long> loads = new HashMap<>(); // the planned replicas of each broker
 
-    private final Map<TopicPartition, List<Integer>> planned =
-            new TreeMap<>(Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition));
+    private final Map<TopicPartition, List<Integer>> planned = new TreeMap<>();
 
     /**
      * @param brokers that may have replicas

@@ -9,7 +9,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Collectors;
 
 /**
  * Finds the config changes after which the broker deletes records that it keeps now. An invalid number is no such change.
@@ -87,7 +86,7 @@ record LossCauses(Map<String, String> before, Map<String, String> after) {
     private List<String> lowered(String... names) {
         return Arrays.stream(names)
                 .filter(name -> limit(after, name) < limit(before, name))
-                .collect(Collectors.toList());
+                .toList();
     }
 
     private static long limit(Map<String, String> configs, String name) {
@@ -110,6 +109,6 @@ record LossCauses(Map<String, String> before, Map<String, String> after) {
         return Arrays.stream((name.equals("cleanup.policy") ? value.toLowerCase(Locale.ROOT) : value).split(",", -1))
                 .map(String::strip)
                 .filter(element -> !element.isEmpty())
-                .collect(Collectors.toList());
+                .toList();
     }
 }

@@ -86,7 +86,7 @@ record LossCheck(CallsOfClient calls, Losses losses) {
     private List<Loss> ofDefaults(AlterConfigs.Broker change) {
         List<String> changedNames = Stream.concat(change.set.keySet().stream(), change.unset.stream())
                 .filter(name -> !change.loggers && LossCauses.DEFAULTS.containsKey(name))
-                .collect(Collectors.toList());
+                .toList();
         if (changedNames.isEmpty()) {
             return List.of();
         }
@@ -98,7 +98,7 @@ record LossCheck(CallsOfClient calls, Losses losses) {
         List<String> names = all.topics.stream()
                 .filter(topic -> !topic.internal)
                 .map(topic -> topic.name)
-                .collect(Collectors.toList());
+                .toList();
         List<Loss> found = new ArrayList<>();
         for (int from = 0; from < names.size(); from += TOPICS_PER_REQUEST) {
             for (DescribeConfigs.Topic topic :

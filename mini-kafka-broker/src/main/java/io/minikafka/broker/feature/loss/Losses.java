@@ -99,7 +99,7 @@ final class Losses {
                 ? OptionalLong.empty()
                 : Counts.unfinished(queue.partitions.stream()
                         .filter(one -> topics.contains(one.partition.topic()))
-                        .collect(Collectors.toList()));
+                        .toList());
         return ofQueue(queue.groupId, jobs, "this abandons " + Counts.of(jobs, "unfinished job"));
     }
 
@@ -174,7 +174,7 @@ final class Losses {
                     ? Optional.empty()
                     : Optional.of(topic.partitions.stream()
                             .map(one -> new TopicPartition(name, one.partition))
-                            .collect(Collectors.toList()));
+                            .toList());
         } catch (BrokerException unavailable) {
             return Optional.empty();
         }
@@ -184,7 +184,7 @@ final class Losses {
     private Optional<Map<TopicPartition, Long>> offsets(List<TopicPartition> partitions, long timestamp) {
         List<ListOffsets.Partition> asked = partitions.stream()
                 .map(one -> new ListOffsets.Partition(one, Optional.empty(), timestamp))
-                .collect(Collectors.toList());
+                .toList();
         try {
             ListOffsets.Result found = calls.call(new ListOffsets.Request(IsolationLevel.READ_UNCOMMITTED, asked));
             return found.firstError().isPresent()

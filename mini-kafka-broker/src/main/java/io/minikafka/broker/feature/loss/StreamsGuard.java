@@ -7,6 +7,7 @@ import io.minikafka.common.api.ListGroups;
 import io.minikafka.common.api.Metadata;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.RpcError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -66,9 +67,7 @@ record StreamsGuard(CallsOfClient calls, String topic) {
     private boolean depends(String groupId) {
         DescribeGroups.Group group =
                 calls.call(new DescribeGroups.Request(List.of(groupId))).groups.get(0);
-        if (group.error.isPresent()) {
-            throw group.error.get().exception();
-        }
+        RpcError.throwIf(group.error);
         return group.streams.stream()
                 .flatMap(streams -> streams.subtopologies.stream())
                 .anyMatch(this::depends);

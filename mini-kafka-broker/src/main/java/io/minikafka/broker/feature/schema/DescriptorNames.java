@@ -45,7 +45,7 @@ record DescriptorNames(String inPackage, List<String> messages) {
         List<ByteBuffer> values = values(message, field);
         return values.isEmpty()
                 ? ""
-                : StandardCharsets.UTF_8.decode(values.get(values.size() - 1)).toString();
+                : StandardCharsets.UTF_8.decode(values.getLast()).toString();
     }
 
     /** The values of a field whose type is a string or a message. */

@@ -86,8 +86,7 @@ public final class SchemaFeature implements Feature, Supplier<SchemaLookup> {
         forwarder.withRouter(
                 (method, params, named) -> named.isPresent()
                         ? forwarder.to(named, method, params)
-                        : Optional.of(
-                                new SchemaRouting(forwarder.leaders(), forwarder.brokers(), method, params).route()),
+                        : Optional.of(new SchemaRouting(forwarder.leaders(), forwarder.brokers(), method, params)),
                 LEADER_METHODS);
     }
 

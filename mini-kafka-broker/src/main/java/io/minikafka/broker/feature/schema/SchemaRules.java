@@ -35,27 +35,9 @@ import java.util.stream.Stream;
  * Decides about the schemas that one client sends. Pure: it changes nothing, and returns the records to write or throws a {@link
  * BrokerException} or a {@link Verdicts.SlowCheckException}.
  */
-final class SchemaRules {
+record SchemaRules(
+        SchemaState state, Access access, SchemaParser parser, Verdicts verdicts, SchemaHost host, long maxBytes) {
     private static final int MAX_IMPORTED_ID = 2_000_000_000;
-
-    private final SchemaState state;
-    private final Access access;
-    private final SchemaParser parser;
-    private final Verdicts verdicts;
-    private final SchemaHost host;
-    private final long maxBytes;
-    private final SchemaReads reads;
-
-    SchemaRules(
-            SchemaState state, Access access, SchemaParser parser, Verdicts verdicts, SchemaHost host, long maxBytes) {
-        this.state = state;
-        this.access = access;
-        this.parser = parser;
-        this.verdicts = verdicts;
-        this.host = host;
-        this.maxBytes = maxBytes;
-        this.reads = new SchemaReads(state, access);
-    }
 
     /** The next id is {@linkplain SchemaIds#isDue not due} yet. The same request succeeds within seconds. */
     static final class IdNotDueException extends BrokerException {
@@ -76,14 +58,14 @@ final class SchemaRules {
         if (request.has(SchemaOption.IMPORT)) {
             Subjects.require(state, access, AclOperation.ALTER_CONFIGS, subject); // as to set the mode
         }
-        if ((mode(subject) == SchemaMode.IMPORT || request.has(SchemaOption.IMPORT)) && id > 0) {
+        if ((state.mode(subject) == SchemaMode.IMPORT || request.has(SchemaOption.IMPORT)) && id > 0) {
             ParseMode mode = ParseMode.ofRecords(request.schema.type, !request.has(SchemaOption.OLD_INDEXES));
             requireMayImport(subject, id);
             return imported(
                     subject,
                     request,
                     id,
-                    OfferedSchema.imported(reads, parser, request.schema, request.has(SchemaOption.NORMALIZE), mode));
+                    OfferedSchema.imported(reads(), parser, request.schema, request.has(SchemaOption.NORMALIZE), mode));
         }
         OfferedSchema offered = offered(subject, request, request.schema, false);
         Predicate<Version> isNamed = version ->
@@ -104,12 +86,12 @@ final class SchemaRules {
      */
     private boolean canFollow(Version old, OfferedSchema offered) {
         String subject = old.subject();
-        return offered.isFormOf(reads.latest(reads.live(subject)))
+        return offered.isFormOf(reads().latest(reads().live(subject)))
                 && state.referrers(old).findAny().isEmpty()
-                && mode(subject) == SchemaMode.READWRITE
+                && state.mode(subject) == SchemaMode.READWRITE
                 && Subjects.may(state, access, AclOperation.WRITE, subject)
                 && !host.hasMirror()
-                && reasons(offered, level(subject), policy(subject), reads.live(subject))
+                && reasons(offered, level(subject), policy(subject), reads().live(subject))
                         .isEmpty();
     }
 
@@ -117,8 +99,8 @@ final class SchemaRules {
         boolean hasId = request.id.orElse(0) > 0;
         Subjects.requireAdd(
                 state, access, subject, SchemaHint.of(offered.stored().schema()), () -> harm(subject, offered));
-        if (mode(subject) != SchemaMode.READWRITE || hasId) {
-            throw notPermitted("subject " + subject + " has the mode " + mode(subject) + "; a new version "
+        if (state.mode(subject) != SchemaMode.READWRITE || hasId) {
+            throw notPermitted("subject " + subject + " has the mode " + state.mode(subject) + "; a new version "
                     + (hasId ? "with an id needs IMPORT" : "without an id needs READWRITE"));
         }
         int number = nextVersion(subject);
@@ -127,7 +109,7 @@ final class SchemaRules {
                     + request.version.getAsInt() + " needs the mode IMPORT");
         }
         requireValid(subject, offered);
-        List<String> reasons = reasons(offered, level(subject), policy(subject), reads.live(subject));
+        List<String> reasons = reasons(offered, level(subject), policy(subject), reads().live(subject));
         if (!reasons.isEmpty()) {
             throw BrokerException.ofElement(
                     ErrorCode.INCOMPATIBLE_SCHEMA,
@@ -144,15 +126,15 @@ final class SchemaRules {
 
     /** How a new version could break the users of a subject, also those who use its latest version, whatever its level is. */
     private Optional<String> harm(String subject, OfferedSchema offered) {
-        List<Version> live = reads.live(subject);
+        List<Version> live = reads().live(subject);
         if (live.isEmpty()) {
             return Optional.empty();
         }
-        SchemaVersion latest = state.describe(reads.latest(live));
-        Set<String> needed = reads.referenced(latest.schema).stream()
+        SchemaVersion latest = state.describe(reads().latest(live));
+        Set<String> needed = reads().referenced(latest.schema).stream()
                 .map(version -> version.subject)
                 .collect(Collectors.toSet());
-        return reads.referenced(offered.stored().schema()).stream()
+        return reads().referenced(offered.stored().schema()).stream()
                 .filter(version -> !needed.contains(version.subject) && !Subjects.isShared(state, version.subject))
                 .map(version -> "it refers to " + version.subject + ", which not every user may read")
                 .findFirst()
@@ -207,7 +189,7 @@ final class SchemaRules {
             Subjects.require(state, access, AclOperation.DELETE, subject);
         }
         OfferedSchema offered = OfferedSchema.planned(
-                reads,
+                reads(),
                 parser,
                 one.schema,
                 request.versions.subList(0, last),
@@ -252,7 +234,7 @@ final class SchemaRules {
         }
         Optional<Version> known = request.version.isPresent()
                 ? state.version(subject, request.version.getAsInt())
-                : reads.live(subject).stream()
+                : reads().live(subject).stream()
                         .filter(version -> version.id() == id)
                         .findFirst();
         if (known.isEmpty()) {
@@ -315,7 +297,7 @@ final class SchemaRules {
         String subject = Contexts.subject(state, request.subject);
         Subjects.requireRead(state, access, subject);
         boolean withDeleted = request.has(SchemaOption.DELETED);
-        reads.versions(subject, withDeleted); // an unknown subject has its own error
+        reads().versions(subject, withDeleted); // an unknown subject has its own error
         OfferedSchema offered = offered(subject, request, request.schema, true);
         return offered.find(subject, withDeleted)
                 .or(() -> offered.findOld(subject, withDeleted))
@@ -335,7 +317,7 @@ final class SchemaRules {
         String subject = Contexts.subject(state, request.subject);
         Subjects.requireRead(state, access, subject);
         Contexts.requireDefault(state, subject);
-        List<Version> live = reads.live(subject);
+        List<Version> live = reads().live(subject);
         boolean isForOne = request.version > 0;
         if (isForOne && live.isEmpty()) {
             throw BrokerException.ofElement(
@@ -343,7 +325,7 @@ final class SchemaRules {
         }
         List<Version> compared = request.version == SchemaVersion.ALL || live.isEmpty()
                 ? live
-                : List.of(reads.version(subject, request.version, false));
+                : List.of(reads().version(subject, request.version, false));
         OfferedSchema offered = offered(subject, request, request.schema, false);
         requireValid(subject, offered);
         boolean isRegistered = request.version == SchemaVersion.ALL
@@ -367,9 +349,9 @@ final class SchemaRules {
         }
         try {
             List<String> violations = offered.parsed().violations();
-            List<Version> live = reads.live(subject);
+            List<Version> live = reads().live(subject);
             if (!violations.isEmpty() && !live.isEmpty() && offered.parsed().type() != SchemaType.PROTOBUF) {
-                violations = offered.parsed().newViolations(parse(state.describe(reads.latest(live))));
+                violations = offered.parsed().newViolations(parse(state.describe(reads().latest(live))));
             }
             if (!violations.isEmpty()) {
                 throw new FormatException(violations.stream()
@@ -390,7 +372,7 @@ final class SchemaRules {
         } catch (BrokerException e) { // for example, it is too large for the heap of this broker
             validity = new SchemaValidity(List.of(), Optional.of(e.getMessage()));
         }
-        if (reads.referenced(version.schema).stream().allMatch(to -> Subjects.mayRead(state, access, to.subject))) {
+        if (reads().referenced(version.schema).stream().allMatch(to -> Subjects.mayRead(state, access, to.subject))) {
             return validity;
         }
         String hidden = "the reason needs the permission to read its references";
@@ -407,8 +389,8 @@ final class SchemaRules {
         }
     }
 
-    private SchemaMode mode(String subject) {
-        return state.effective(subject).mode.orElseThrow();
+    private SchemaReads reads() {
+        return new SchemaReads(state, access);
     }
 
     private Compatibility level(String subject) {
@@ -421,7 +403,7 @@ final class SchemaRules {
 
     private List<String> reasons(
             OfferedSchema offered, Compatibility level, CompatibilityPolicy policy, List<Version> versions) {
-        return verdicts.reasons(new CompatibilityCheck(reads, offered, level, policy, versions), parser);
+        return verdicts.reasons(new CompatibilityCheck(reads(), offered, level, policy, versions), parser);
     }
 
     /** Whether the request asks for another text than the stored one. */
@@ -445,12 +427,13 @@ final class SchemaRules {
     }
 
     private ParsedSchema parse(SchemaVersion version) {
-        return parser.parse(version, reads.referenced(version.schema));
+        return parser.parse(version, reads().referenced(version.schema));
     }
 
     /** The setting {@code normalize} says nothing about the indexes that the client writes, so it never changes a text. */
     private OfferedSchema offered(String subject, SchemaRequest<?> request, Schema sent, boolean withDeleted) {
-        OfferedSchema offered = OfferedSchema.of(reads, parser, sent, request.has(SchemaOption.NORMALIZE), withDeleted);
+        OfferedSchema offered =
+                OfferedSchema.of(reads(), parser, sent, request.has(SchemaOption.NORMALIZE), withDeleted);
         return state.effective(subject).normalize.orElse(false) ? offered.comparedNormalized() : offered;
     }
 

@@ -1,5 +1,6 @@
 package io.minikafka.broker.feature.schema;
 
+import io.minikafka.common.schema.SchemaMode;
 import io.minikafka.common.schema.SchemaVersion;
 import io.minikafka.common.schema.SubjectSettings;
 import java.util.Collections;
@@ -218,6 +219,10 @@ class SchemaState {
     /** What applies to the subject: the level and the mode are always set. */
     SubjectSettings effective(String subject) {
         return settings(subject).or(settings("")).or(SubjectSettings.DEFAULTS);
+    }
+
+    SchemaMode mode(String subject) {
+        return effective(subject).mode.orElseThrow();
     }
 
     SchemaIds ids() {

@@ -57,7 +57,7 @@ record SubjectRules(SchemaState state, Access access, long maxBytes) {
         request.lastVersion.ifPresent(last -> requireNoneAfter(last, all));
         boolean isWhole = request.version == SchemaVersion.ALL;
         List<Version> named = isWhole ? all : List.of(reads.version(subject, request.version, true));
-        request.lastId.ifPresent(id -> requireId(id, named.get(named.size() - 1)));
+        request.lastId.ifPresent(id -> requireId(id, named.getLast()));
         List<Version> live = named.stream().filter(state::isLive).toList();
         String name = isWhole ? "subject " + subject : named.get(0).text();
         if (permanent && !live.isEmpty() && request.validate.isEmpty()) {
@@ -144,19 +144,17 @@ record SubjectRules(SchemaState state, Access access, long maxBytes) {
     private void requireImportable(String subject, AlterSubjects.Request request) {
         access.requireCluster(AclOperation.ALTER);
         Stream<Version> scope = subject.isEmpty() ? state.versions() : state.versions(subject).stream();
-        if (!request.has(SchemaOption.FORCE) && mode(subject) != SchemaMode.IMPORT && scope.anyMatch(state::isLive)) {
+        if (!request.has(SchemaOption.FORCE)
+                && state.mode(subject) != SchemaMode.IMPORT
+                && scope.anyMatch(state::isLive)) {
             throw SchemaRules.notPermitted(name(subject) + " has versions, so the mode IMPORT needs force");
         }
     }
 
     private void requireWritable(String subject) {
-        if (mode(subject) == SchemaMode.READONLY) {
+        if (state.mode(subject) == SchemaMode.READONLY) {
             throw SchemaRules.notPermitted(name(subject) + " has the mode READONLY; this change needs READWRITE");
         }
-    }
-
-    private SchemaMode mode(String subject) {
-        return state.effective(subject).mode.orElseThrow();
     }
 
     private static String name(String subject) {

@@ -22,16 +22,16 @@ import java.util.concurrent.CompletableFuture;
  *
  * <p>Threads: the client's event loop.
  */
-public record SchemaRouting(PartitionLeaders leaders, Brokers brokers, ApiMethod method, JsonObject params) {
+public record SchemaRouting(PartitionLeaders leaders, Brokers brokers, ApiMethod method, JsonObject params)
+        implements Forwarded {
     private static final Duration MAX_WAIT = Duration.ofSeconds(5);
     private static final Duration BACKOFF = Duration.ofMillis(100);
 
-    public Forwarded route() {
-        return (client, waits) -> {
-            CompletableFuture<JsonResult> result = new CompletableFuture<>();
-            ask(client, System.nanoTime() + MAX_WAIT.toNanos(), result);
-            return result;
-        };
+    @Override
+    public CompletableFuture<JsonResult> ask(Client client, Runnable waits) {
+        CompletableFuture<JsonResult> result = new CompletableFuture<>();
+        ask(client, System.nanoTime() + MAX_WAIT.toNanos(), result);
+        return result;
     }
 
     private void ask(Client client, long deadlineNanos, CompletableFuture<JsonResult> result) {
