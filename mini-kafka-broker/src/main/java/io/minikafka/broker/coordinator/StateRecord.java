@@ -1,23 +1,22 @@
 package io.minikafka.broker.coordinator;
 
+import io.minikafka.common.api.ApiMessage;
+import io.minikafka.common.rpc.Json;
 import java.util.Optional;
 
-/** A record of a {@link ShardLog}. Key and value are JSON, so that people can read the log. */
-public final class StateRecord {
-    private final byte[] key;
-    private final Optional<byte[]> value;
-
-    public StateRecord(byte[] key, Optional<byte[]> value) {
-        this.key = key;
-        this.value = value;
+/**
+ * A record of a {@link ShardLog}. Key and value are JSON, so that people can read the log.
+ *
+ * @param value empty if the record is a tombstone
+ */
+@SuppressWarnings("ArrayRecordComponent") // never compared or changed
+public record StateRecord(byte[] key, Optional<byte[]> value) {
+    /** A record whose value is an object with these fields. */
+    public static StateRecord of(byte[] key, ApiMessage fields) {
+        return new StateRecord(key, Optional.of(Json.bytes(fields)));
     }
 
-    public byte[] key() {
-        return key;
-    }
-
-    /** Empty if the record is a tombstone. */
-    public Optional<byte[]> value() {
-        return value;
+    public static StateRecord tombstone(byte[] key) {
+        return new StateRecord(key, Optional.empty());
     }
 }

@@ -184,9 +184,8 @@ final class GroupLoader {
 
     private static ClassicMembers classic(JsonObject in) {
         Map<String, Integer> epochs = new TreeMap<>();
-        if (in.has("epochs")) {
-            in.list("epochs", member -> Map.entry(member.string("memberId"), member.int32("epoch")))
-                    .forEach(member -> epochs.put(member.getKey(), member.getValue()));
+        for (JsonObject member : in.listOrEmpty("epochs", one -> one)) {
+            epochs.put(member.string("memberId"), member.int32("epoch"));
         }
         return ClassicMembers.stable(
                 new ClassicMembers.Generation(
@@ -222,12 +221,8 @@ final class GroupLoader {
 
     /** All groups that exist. */
     SortedMap<String, LoadedGroup> groups() {
-        for (Map.Entry<String, Integer> reason : skipped.entrySet()) {
-            LOG.warn(
-                    "skipped {} record(s) of __consumer_offsets that this version cannot read: {}",
-                    reason.getValue(),
-                    reason.getKey());
-        }
+        skipped.forEach((what, count) ->
+                LOG.warn("skipped {} record(s) of __consumer_offsets that this version cannot read: {}", count, what));
         skipped.clear();
         groups.values().removeIf(group -> !group.exists());
         for (LoadedGroup group : groups.values()) {

@@ -5,7 +5,6 @@ import io.minikafka.broker.group.model.CommittedOffset;
 import io.minikafka.broker.group.model.GroupDescription;
 import io.minikafka.broker.group.model.GroupListing;
 import io.minikafka.broker.group.model.GroupState;
-import io.minikafka.broker.group.model.GroupTopic;
 import io.minikafka.broker.group.model.GroupTopics;
 import io.minikafka.broker.group.model.GroupType;
 import io.minikafka.broker.group.model.LogEnds;
@@ -241,12 +240,7 @@ public final class GroupView {
         if (!hasOnlyOffsets(group)) {
             partitions.forEach(partition -> wholeTopics.add(partition.topic()));
         }
-        for (String topic : wholeTopics) {
-            int count = topics.topic(topic).map(GroupTopic::partitionCount).orElse(0);
-            for (int p = 0; p < count; p++) {
-                partitions.add(new TopicPartition(topic, p));
-            }
-        }
+        wholeTopics.stream().flatMap(topics::partitionsOf).forEach(partitions::add);
         return partitions.stream()
                 .map(partition -> partition(partition, Optional.ofNullable(owners.get(partition))))
                 .toList();

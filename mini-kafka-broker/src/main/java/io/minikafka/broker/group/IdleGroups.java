@@ -1,6 +1,5 @@
 package io.minikafka.broker.group;
 
-import io.minikafka.broker.group.model.GroupTopic;
 import io.minikafka.broker.group.model.GroupTopics;
 import io.minikafka.broker.group.store.GroupContext;
 import io.minikafka.broker.group.store.GroupMemory;
@@ -15,7 +14,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -79,7 +77,7 @@ public final class IdleGroups {
         List<PartitionLag> logs = idle.stream()
                 .flatMap(one -> topicsOf(one.group))
                 .distinct()
-                .flatMap(this::partitionsOf)
+                .flatMap(topics.get()::partitionsOf)
                 .map(one -> GroupView.partition(
                         one, Optional.empty(), 0, context.logEnds().offsets(one)))
                 .toList();
@@ -99,11 +97,6 @@ public final class IdleGroups {
 
     private static Stream<String> topicsOf(Group group) {
         return group.offsets().all().stream().map(TopicPartition::topic).distinct();
-    }
-
-    private Stream<TopicPartition> partitionsOf(String topic) {
-        int count = topics.get().topic(topic).map(GroupTopic::partitionCount).orElse(0);
-        return IntStream.range(0, count).mapToObj(partition -> new TopicPartition(topic, partition));
     }
 
     /** @param asked the groups for which the ends were looked up; some may have been used since */

@@ -12,6 +12,7 @@ import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.OffsetCommit;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.RpcError;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -183,9 +184,7 @@ public final class MirroredGroups {
         group.journal().resets++;
         for (OffsetCommit.Committed result :
                 group.commit(new OffsetCommit.Request(group.id(), "", -1, commits), OffsetOrigin.SOURCE).partitions) {
-            if (result.error.isPresent()) {
-                throw result.error.get().exception();
-            }
+            RpcError.throwIf(result.error);
         }
     }
 }

@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -97,7 +96,7 @@ final class MarkerRun {
 
     private void written(Map<TransactionPartition, CompletableFuture<Void>> writes) {
         writes.forEach((partition, write) -> {
-            if (write.isCompletedExceptionally() && !isNothingToEnd(partition, write)) {
+            if (write.isCompletedExceptionally() && !isNothingToEnd(partition, write.exceptionNow())) {
                 failed.add(partition);
             }
         });
@@ -114,27 +113,22 @@ final class MarkerRun {
         }
     }
 
-    private boolean isNothingToEnd(TransactionPartition partition, CompletableFuture<Void> write) {
-        try {
-            write.join();
+    private boolean isNothingToEnd(TransactionPartition partition, Throwable cause) {
+        BrokerException e = BrokerException.of(cause);
+        if (NOTHING_TO_END.contains(e.code())) {
             return true;
-        } catch (CompletionException e) {
-            ErrorCode code = BrokerException.of(e).code();
-            if (NOTHING_TO_END.contains(code)) {
-                return true;
-            }
-            replaced |= code == ErrorCode.TRANSACTION_COORDINATOR_FENCED;
-            failure = Optional.of(partition + ": " + e.getCause().getMessage());
-            if (retryNanos == FIRST_RETRY_NANOS) {
-                LOG.atLevel(BrokerException.of(e).retriable() ? Level.INFO : Level.WARN) // such as a new leader
-                        .log(
-                                "{} for {} could not be written and will be tried again: {}",
-                                marker,
-                                partition,
-                                e.getCause().getMessage());
-            }
-            return false;
         }
+        replaced |= e.code() == ErrorCode.TRANSACTION_COORDINATOR_FENCED;
+        failure = Optional.of(partition + ": " + cause.getMessage());
+        if (retryNanos == FIRST_RETRY_NANOS) {
+            LOG.atLevel(e.retriable() ? Level.INFO : Level.WARN) // such as a new leader
+                    .log(
+                            "{} for {} could not be written and will be tried again: {}",
+                            marker,
+                            partition,
+                            cause.getMessage());
+        }
+        return false;
     }
 
     private void finish() {

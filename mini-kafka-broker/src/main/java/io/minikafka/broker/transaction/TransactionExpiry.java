@@ -13,7 +13,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -168,7 +167,7 @@ final class TransactionExpiry {
     private void remove(Collection<String> expired) {
         if (!expired.isEmpty()) {
             log.append(expired.stream()
-                    .map(id -> new StateRecord(TransactionRecords.key(id), Optional.empty()))
+                    .map(id -> StateRecord.tombstone(TransactionRecords.key(id)))
                     .toList());
             for (String id : expired) {
                 reservedPartitions.add(ids.get(id).charge(Reservation.NONE));

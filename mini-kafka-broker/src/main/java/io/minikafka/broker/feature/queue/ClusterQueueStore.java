@@ -9,6 +9,7 @@ import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.DescribeQueues;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.RpcError;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -53,9 +54,7 @@ record ClusterQueueStore(PartitionLeaders leaders, Peers peers, QueueStore own) 
     }
 
     private static Set<String> topicsOf(DescribeQueues.Group queue) {
-        if (queue.error.isPresent() && queue.error.get().exception().code() != ErrorCode.GROUP_ID_NOT_FOUND) {
-            throw queue.error.get().exception();
-        }
+        RpcError.throwIf(queue.error.filter(error -> error.code != ErrorCode.GROUP_ID_NOT_FOUND));
         return queue.partitions.stream().map(one -> one.partition.topic()).collect(Collectors.toSet());
     }
 

@@ -139,7 +139,7 @@ final class LeaderGroup {
             return;
         }
         thread.after(
-                () -> context.store().position(id, new TopicIdPartition(partition.id(), partition.topicId())),
+                () -> context.store().position(id, copies.log.id()),
                 position -> {
                     if (position.unfinished() == 0 && copies.whenNoneInFlight().isDone()) {
                         unsettled.remove(partition, copies);

@@ -9,6 +9,7 @@ import io.minikafka.broker.topic.NotLocalException;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.config.ShareSettings;
 import io.minikafka.common.IsolationLevel;
+import io.minikafka.common.api.TopicIdPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.record.InflateBudget;
@@ -16,6 +17,10 @@ import io.minikafka.common.record.RecordBatch;
 
 /** A partition's log as a share group reads it during one leader epoch. Threads: any. */
 record LeaderLog(Partition partition, int leaderEpoch, IsolationLevel isolation) implements QueueLog {
+    TopicIdPartition id() {
+        return new TopicIdPartition(partition.id(), partition.topicId());
+    }
+
     @Override
     public long startOffset() {
         return partition.logStartOffset();

@@ -77,7 +77,7 @@ final class LeaderQueue {
     LeaderQueue(LeaderGroup group, LeaderLog log, UnsettledCopies copies) {
         this.group = group;
         this.partition = log.partition();
-        this.id = new TopicIdPartition(partition.id(), partition.topicId());
+        this.id = log.id();
         this.log = log;
         this.copies = copies;
         this.readAhead = new ReadAhead(group, this);

@@ -6,7 +6,6 @@ import io.minikafka.broker.feature.queue.core.QueueWrite;
 import io.minikafka.broker.feature.queue.group.QueueStore;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.common.QueueLimit;
-import io.minikafka.common.api.TopicIdPartition;
 import io.minikafka.common.error.BrokerException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -118,7 +117,7 @@ final class RefusedLoads {
     private CompletableFuture<List<Optional<QueueWrite>>> send(List<Refused> due, QueueStore.Report report) {
         List<CompletableFuture<QueueStore.Write>> prepared = due.stream()
                 .map(one ->
-                        writeOf(one).thenApply(write -> new QueueStore.Write(idOf(one), write, Optional.of(report))))
+                        writeOf(one).thenApply(write -> new QueueStore.Write(one.log.id(), write, Optional.of(report))))
                 .toList();
         return CompletableFuture.allOf(prepared.toArray(new CompletableFuture<?>[0]))
                 .thenCompose(loaded -> {
@@ -149,7 +148,7 @@ final class RefusedLoads {
         Function<Position, CompletableFuture<Long>> finder = one.first.finder();
         return group.context
                 .store()
-                .loadPart(new QueueStore.Load(group.id, idOf(one), one.host, epoch, Head.NO_OWNER, 0))
+                .loadPart(new QueueStore.Load(group.id, one.log.id(), one.host, epoch, Head.NO_OWNER, 0))
                 .thenApply(QueueStore.Loaded::head)
                 .thenCompose(head -> finder.apply(head.position())
                         .thenApply(start -> head.position().hasBegun()
@@ -159,11 +158,6 @@ final class RefusedLoads {
                                         head.write() + 1,
                                         Optional.of(Position.at(start, epoch)),
                                         List.of())));
-    }
-
-    private static TopicIdPartition idOf(Refused one) {
-        return new TopicIdPartition(
-                one.log.partition().id(), one.log.partition().topicId());
     }
 
     private void reported(List<Refused> due, List<Optional<QueueWrite>> stored, boolean wasScarce) {

@@ -5,6 +5,7 @@ import io.minikafka.broker.feature.streams.core.TaskHomes;
 import io.minikafka.broker.feature.streams.core.Topology;
 import io.minikafka.broker.group.GroupCoordinator;
 import io.minikafka.broker.group.GroupsOfKind;
+import io.minikafka.broker.group.members.Members;
 import io.minikafka.broker.group.model.GroupType;
 import io.minikafka.broker.group.model.MemberConnection;
 import io.minikafka.broker.group.model.RequestChecks;
@@ -12,7 +13,6 @@ import io.minikafka.broker.security.Access;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.error.BrokerException;
-import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.RpcError;
 import java.util.List;
 import java.util.Optional;
@@ -46,10 +46,8 @@ public final class StreamsGroups {
                 .ifPresent(topology -> Topology.requireAtMost(
                         TopologyRecord.sizeOf(topology), TopologyRecord.MAX_BYTES, "bytes as JSON"));
         return groups.change(from.access(), groupId, topics.size(), group -> {
-            if (heartbeat.topology().isPresent() && !from.isOpen()) { // a late join must not take back a confirmation
-                throw new BrokerException(
-                        ErrorCode.NETWORK_EXCEPTION,
-                        "the connection was closed before its member could join group " + groupId);
+            if (heartbeat.topology().isPresent()) { // a late join must not take back a confirmation
+                RequestChecks.connected(from, groupId);
             }
             if (group.members() instanceof StreamsMembers running && running.size() > 0) {
                 return running.streamsHeartbeat(heartbeat, from, creator);
@@ -57,10 +55,8 @@ public final class StreamsGroups {
             // The client joins again after this error, but would stop after GROUP_ID_NOT_FOUND.
             Topology topology = heartbeat
                     .topology()
-                    .orElseThrow(() -> new BrokerException(
-                            ErrorCode.UNKNOWN_MEMBER_ID,
-                            "group " + groupId + " has no member \""
-                                    + heartbeat.member().memberId() + "\""));
+                    .orElseThrow(() ->
+                            Members.unknownMember(groupId, heartbeat.member().memberId()));
             StateLayout earlier =
                     group.as(StreamsKind.KIND).map(StreamsGroup::layout).orElse(StateLayout.NONE);
             TaskHomes homes =

@@ -101,7 +101,7 @@ final class TopologyRecord {
     }
 
     static StateRecord tombstone(String groupId) {
-        return new StateRecord(key(groupId), Optional.empty());
+        return StateRecord.tombstone(key(groupId));
     }
 
     private static byte[] key(String groupId) {

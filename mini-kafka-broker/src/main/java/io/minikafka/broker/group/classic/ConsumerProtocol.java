@@ -16,6 +16,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 
 /**
  * What consumers write into the bytes of a classic group: topics and partitions. Both come first in every version of Kafka's
@@ -119,11 +120,7 @@ public final class ConsumerProtocol {
         return one.equals(other) || (topics(one).isPresent() && topics(one).equals(topics(other)));
     }
 
-    private interface Element<T> {
-        void readInto(ByteBuffer in, SortedSet<T> elements);
-    }
-
-    private static <T> Optional<SortedSet<T>> read(Bytes bytes, Element<T> element) {
+    private static <T> Optional<SortedSet<T>> read(Bytes bytes, BiConsumer<ByteBuffer, SortedSet<T>> element) {
         ByteBuffer in = ByteBuffer.wrap(bytes.array());
         SortedSet<T> elements = new TreeSet<>();
         try {
@@ -135,9 +132,10 @@ public final class ConsumerProtocol {
         }
     }
 
-    private static <T> void readAll(ByteBuffer in, Element<T> element, SortedSet<T> elements) {
+    private static <T> void readAll(
+            ByteBuffer in, BiConsumer<ByteBuffer, SortedSet<T>> element, SortedSet<T> elements) {
         for (int left = count(in); left > 0; left--) {
-            element.readInto(in, elements);
+            element.accept(in, elements);
         }
     }
 

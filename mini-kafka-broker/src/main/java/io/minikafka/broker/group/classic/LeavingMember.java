@@ -12,4 +12,8 @@ import java.util.Optional;
 public record LeavingMember(String memberId, Optional<String> instanceId, String reason) {
     /** What became of it. */
     public record Result(String memberId, Optional<String> instanceId, Optional<ErrorCode> error) {}
+
+    public Result result(Optional<ErrorCode> error) {
+        return new Result(memberId, instanceId, error);
+    }
 }

@@ -238,9 +238,9 @@ public final class ClassicGroupMembers implements Members {
         for (LeavingMember each : leaving) {
             try {
                 left.add(idOf(each));
-                results.add(new LeavingMember.Result(each.memberId(), each.instanceId(), Optional.empty()));
+                results.add(each.result(Optional.empty()));
             } catch (BrokerException e) {
-                results.add(new LeavingMember.Result(each.memberId(), each.instanceId(), Optional.of(e.code())));
+                results.add(each.result(Optional.of(e.code())));
             }
         }
         if (!left.isEmpty()) {

@@ -319,10 +319,7 @@ public final class ConsumerGroupMembers implements Members {
                     ? each.instanceId().flatMap(membership::memberOfInstance)
                     : membership.member(each.memberId());
             member.ifPresent(found -> left.add(found.id()));
-            results.add(new LeavingMember.Result(
-                    each.memberId(),
-                    each.instanceId(),
-                    member.isPresent() ? Optional.empty() : Optional.of(ErrorCode.UNKNOWN_MEMBER_ID)));
+            results.add(each.result(member.isPresent() ? Optional.empty() : Optional.of(ErrorCode.UNKNOWN_MEMBER_ID)));
         }
         remove(left, Cause.Kind.LEFT, String.join(", ", left) + " left");
         notifyMembers();

@@ -84,11 +84,7 @@ record HeartbeatRules(String groupId, GroupContext context, Sessions sessions, A
     }
 
     private Outcome join(MemberHeartbeat heartbeat, MemberConnection from, Membership now, GroupTopics topics) {
-        if (!from.isOpen()) {
-            throw new BrokerException(
-                    ErrorCode.NETWORK_EXCEPTION,
-                    "the connection was closed before its member could join group " + groupId);
-        }
+        RequestChecks.connected(from, groupId);
         MemberIdentity asked = heartbeat.member();
         MemberIdentity identity = asked.memberId().isEmpty()
                 ? new MemberIdentity(context.memberIds().get(), asked.instanceId(), asked.clientId(), asked.host())

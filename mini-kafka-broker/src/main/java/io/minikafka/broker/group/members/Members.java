@@ -19,6 +19,7 @@ import io.minikafka.common.api.ConsumerGroupHeartbeat;
 import io.minikafka.common.api.DescribeGroups;
 import io.minikafka.common.api.OffsetCommit;
 import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -175,4 +176,9 @@ public interface Members {
     CompletableFuture<Void> classicHeartbeat(MemberGeneration sender, int maxWaitMs);
 
     default void endClassicHeartbeat(String memberId) {}
+
+    static BrokerException unknownMember(String groupId, String memberId) {
+        return new BrokerException(
+                ErrorCode.UNKNOWN_MEMBER_ID, "group " + groupId + " has no member \"" + memberId + "\"");
+    }
 }

@@ -277,9 +277,7 @@ public final class Membership {
     }
 
     private Member knownMember(String memberId) {
-        return member(memberId)
-                .orElseThrow(() -> new BrokerException(
-                        ErrorCode.UNKNOWN_MEMBER_ID, "group " + groupId + " has no member \"" + memberId + "\""));
+        return member(memberId).orElseThrow(() -> Members.unknownMember(groupId, memberId));
     }
 
     /** Whether both are equal, except for the cause of the target assignment. */

@@ -7,6 +7,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The topics that exist at one moment. Immutable. */
 public interface GroupTopics {
@@ -43,5 +45,11 @@ public interface GroupTopics {
     default Optional<GroupTopic> topicOf(TopicPartition partition) {
         return topic(partition.topic())
                 .filter(topic -> partition.partition() >= 0 && partition.partition() < topic.partitionCount());
+    }
+
+    /** The partitions of a topic, in their order; none if it does not exist. */
+    default Stream<TopicPartition> partitionsOf(String name) {
+        int count = topic(name).map(GroupTopic::partitionCount).orElse(0);
+        return IntStream.range(0, count).mapToObj(partition -> new TopicPartition(name, partition));
     }
 }

@@ -42,6 +42,15 @@ public final class RequestChecks {
         }
     }
 
+    /** A member must not join on a connection that is closed already. */
+    public static void connected(MemberConnection from, String groupId) {
+        if (!from.isOpen()) {
+            throw new BrokerException(
+                    ErrorCode.NETWORK_EXCEPTION,
+                    "the connection was closed before its member could join group " + groupId);
+        }
+    }
+
     public static void named(String groupId) {
         if (groupId.isEmpty()) {
             throw new BrokerException(

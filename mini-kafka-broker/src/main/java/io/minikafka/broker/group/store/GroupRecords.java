@@ -19,7 +19,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -44,11 +43,7 @@ public final class GroupRecords {
     private GroupRecords() {}
 
     public static StateRecord offset(String groupId, TopicPartition partition, CommittedOffset committed) {
-        return new StateRecord(offsetKey(groupId, partition), Optional.of(Json.bytes(out -> {
-            out.writeStartObject();
-            writeOffset(out, committed);
-            out.writeEndObject();
-        })));
+        return StateRecord.of(offsetKey(groupId, partition), out -> writeOffset(out, committed));
     }
 
     private static void writeOffset(JsonGenerator out, CommittedOffset committed) throws IOException {
@@ -73,16 +68,14 @@ public final class GroupRecords {
     /** An offset that the producer's transaction commits when it ends. */
     public static StateRecord pendingOffset(
             String groupId, long producerId, short producerEpoch, TopicPartition partition, CommittedOffset committed) {
-        return new StateRecord(pendingKey(groupId, producerId, partition), Optional.of(Json.bytes(out -> {
-            out.writeStartObject();
+        return StateRecord.of(pendingKey(groupId, producerId, partition), out -> {
             out.writeNumberField("producerEpoch", producerEpoch);
             writeOffset(out, committed);
-            out.writeEndObject();
-        })));
+        });
     }
 
     public static StateRecord noPendingOffset(String groupId, long producerId, TopicPartition partition) {
-        return new StateRecord(pendingKey(groupId, producerId, partition), Optional.empty());
+        return StateRecord.tombstone(pendingKey(groupId, producerId, partition));
     }
 
     /** Changes no group, because no topic has an empty name. */
@@ -103,30 +96,27 @@ public final class GroupRecords {
     }
 
     public static StateRecord noOffset(String groupId, TopicPartition partition) {
-        return new StateRecord(offsetKey(groupId, partition), Optional.empty());
+        return StateRecord.tombstone(offsetKey(groupId, partition));
     }
 
     static StateRecord metadata(String groupId, GroupMetadata metadata) {
-        return new StateRecord(groupKey(groupId), Optional.of(Json.bytes(out -> {
-            out.writeStartObject();
+        return StateRecord.of(groupKey(groupId), out -> {
             out.writeNumberField("epoch", metadata.epoch());
             if (metadata.emptySinceMs() != GroupMetadata.NOT_EMPTY) {
                 out.writeNumberField("emptySinceMs", metadata.emptySinceMs());
             }
             Json.writeIfPresent(out, "classicType", metadata.classicType());
-            out.writeEndObject();
-        })));
+        });
     }
 
     public static StateRecord noGroup(String groupId) {
-        return new StateRecord(groupKey(groupId), Optional.empty());
+        return StateRecord.tombstone(groupKey(groupId));
     }
 
     /** A classic group after a complete rebalance. */
     public static StateRecord classic(String groupId, ClassicMembers members) {
         ClassicMembers.Generation generation = members.generation();
-        return new StateRecord(key(CLASSIC, groupId, out -> {}), Optional.of(Json.bytes(out -> {
-            out.writeStartObject();
+        return StateRecord.of(key(CLASSIC, groupId, out -> {}), out -> {
             out.writeNumberField("generation", generation.id());
             out.writeStringField("protocolType", generation.protocolType());
             out.writeStringField("protocol", generation.protocol());
@@ -135,8 +125,7 @@ public final class GroupRecords {
                 writeEpochs(out, generation.epochs());
             }
             Json.writeObjects(out, "members", members.members().values(), GroupRecords::writeClassicMember);
-            out.writeEndObject();
-        })));
+        });
     }
 
     private static void writeEpochs(JsonGenerator out, Map<String, Integer> epochs) throws IOException {
@@ -169,7 +158,7 @@ public final class GroupRecords {
     }
 
     public static StateRecord noClassic(String groupId) {
-        return new StateRecord(key(CLASSIC, groupId, out -> {}), Optional.empty());
+        return StateRecord.tombstone(key(CLASSIC, groupId, out -> {}));
     }
 
     public static StateRecord noMember(String groupId, String memberId) {
@@ -177,7 +166,7 @@ public final class GroupRecords {
     }
 
     public static StateRecord noMember(String type, String groupId, String memberId) {
-        return new StateRecord(memberKey(type, groupId, memberId), Optional.empty());
+        return StateRecord.tombstone(memberKey(type, groupId, memberId));
     }
 
     public static StateRecord member(String groupId, Member member) {
@@ -185,8 +174,7 @@ public final class GroupRecords {
     }
 
     public static StateRecord member(String type, String groupId, Member member) {
-        return new StateRecord(memberKey(type, groupId, member.id()), Optional.of(Json.bytes(out -> {
-            out.writeStartObject();
+        return StateRecord.of(memberKey(type, groupId, member.id()), out -> {
             writeIdentity(out, member.identity());
             out.writeNumberField("epoch", member.epoch());
             out.writeNumberField("previousEpoch", member.previousEpoch());
@@ -203,8 +191,7 @@ public final class GroupRecords {
             }
             writeOwned(out, member);
             member.details().writeFields(out);
-            out.writeEndObject();
-        })));
+        });
     }
 
     /** One element for all partitions of a topic that were assigned by the same answer: thousands stay small. */

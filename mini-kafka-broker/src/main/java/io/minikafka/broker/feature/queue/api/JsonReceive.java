@@ -61,10 +61,8 @@ final class JsonReceive {
 
     private void askNext() {
         assert client.loop().inEventLoop();
-        int waitMs = !hasAskedAll
-                ? 0
-                : (int) Math.max(
-                        0, Math.min(TURN_MS, TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime())));
+        long leftMs = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime());
+        int waitMs = hasAskedAll ? Math.clamp(leftMs, 0, TURN_MS) : 0;
         long nextNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(waitMs);
         int leader = nextLeader();
         brokers.ask(client, leader, ApiMethod.RECEIVE, params.with("maxWaitMs", (long) waitMs), waitMs)

@@ -2,6 +2,7 @@ package io.minikafka.broker.feature.queue.api;
 
 import io.minikafka.broker.feature.queue.Appender;
 import io.minikafka.broker.feature.queue.Queues;
+import io.minikafka.broker.feature.queue.group.QueueJson;
 import io.minikafka.broker.records.WriteOrder;
 import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.Exchange;
@@ -9,10 +10,8 @@ import io.minikafka.broker.request.Handler;
 import io.minikafka.broker.request.HandlerSet;
 import io.minikafka.broker.request.SlowWriteException;
 import io.minikafka.broker.security.Access;
-import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.QueueState;
-import io.minikafka.common.api.TopicIdPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.rpc.JsonObject;
 import java.util.concurrent.CompletableFuture;
@@ -70,10 +69,9 @@ public record QueuePeerHandlers(Supplier<Queues> queues, Appender own, WriteOrde
                 throw new SlowWriteException(); // it may have to be decompressed
             }
             try {
-                TopicIdPartition id = new TopicIdPartition(
-                        new TopicPartition(in.string("topic"), in.int32("partition")), in.string("topicId"));
-                CompletableFuture<Void> safe =
-                        own.append(id, exchange.attachment().nioBuffer().slice());
+                CompletableFuture<Void> safe = own.append(
+                        QueueJson.partition(in),
+                        exchange.attachment().nioBuffer().slice());
                 return () -> {
                     exchange.releaseAttachment();
                     exchange.replyWith(safe.thenApply(done -> NOTHING));

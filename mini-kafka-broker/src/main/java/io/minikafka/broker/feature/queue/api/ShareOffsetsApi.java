@@ -1,5 +1,6 @@
 package io.minikafka.broker.feature.queue.api;
 
+import static io.minikafka.broker.kafka.Messages.byTopic;
 import static io.minikafka.broker.kafka.Messages.each;
 import static io.minikafka.broker.kafka.Messages.onlyError;
 
@@ -15,7 +16,6 @@ import io.minikafka.common.api.AlterOffsets;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.DeleteShareGroupOffsets;
 import io.minikafka.common.api.DescribeQueues;
-import io.minikafka.common.api.NamedOutcome;
 import io.minikafka.common.api.OffsetTarget;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -146,49 +146,33 @@ record ShareOffsetsApi(TopicRegistry topics) {
                                 new OffsetTarget(OffsetTarget.Kind.OFFSET, partition.startOffset))))
                 .toList();
         call.ask(ApiMethod.ALTER_OFFSETS, new AlterOffsets.Request(request.groupId, false, moves, true), result -> {
-            Map<String, AlterShareGroupOffsetsResponseTopic> byName = new LinkedHashMap<>();
-            for (AlterOffsets.Moved moved : result.partitions) {
-                var partition = new AlterShareGroupOffsetsResponsePartition();
-                partition.partitionIndex = moved.partition.partition();
-                call.setError(partition, moved.error);
-                byName.computeIfAbsent(moved.partition.topic(), name -> altered(name, call))
-                        .partitions
-                        .add(partition);
-            }
             AlterShareGroupOffsetsResponse answer = new AlterShareGroupOffsetsResponse();
-            answer.responses = List.copyOf(byName.values());
+            var movedByTopic = byTopic(result.partitions, moved -> moved.partition);
+            answer.responses = each(movedByTopic, AlterShareGroupOffsetsResponseTopic::new, (name, all, topic) -> {
+                topic.topicName = name;
+                topic.topicId = idOf(name, call);
+                topic.partitions = each(all, AlterShareGroupOffsetsResponsePartition::new, (moved, partition) -> {
+                    partition.partitionIndex = moved.partition.partition();
+                    call.setError(partition, moved.error);
+                });
+            });
             return answer;
         });
-    }
-
-    private AlterShareGroupOffsetsResponseTopic altered(String name, KafkaCall<?> call) {
-        var topic = new AlterShareGroupOffsetsResponseTopic();
-        topic.topicName = name;
-        topic.topicId = idOf(name, call);
-        topic.partitions = new ArrayList<>();
-        return topic;
     }
 
     private void delete(DeleteShareGroupOffsetsRequest request, KafkaCall<DeleteShareGroupOffsetsResponse> call) {
         List<String> names =
                 request.topics.stream().map(topic -> topic.topicName).distinct().toList();
-        call.ask(
-                ApiMethod.DELETE_SHARE_GROUP_OFFSETS,
-                new DeleteShareGroupOffsets.Request(request.groupId, names),
-                result -> {
-                    DeleteShareGroupOffsetsResponse answer = new DeleteShareGroupOffsetsResponse();
-                    answer.responses = result.topics.stream()
-                            .map(outcome -> deleted(outcome, call))
-                            .toList();
-                    return answer;
-                });
-    }
-
-    private DeleteShareGroupOffsetsResponseTopic deleted(NamedOutcome outcome, KafkaCall<?> call) {
-        var topic = new DeleteShareGroupOffsetsResponseTopic();
-        topic.topicName = outcome.name;
-        topic.topicId = idOf(outcome.name, call);
-        return call.setError(topic, outcome.error);
+        var asked = new DeleteShareGroupOffsets.Request(request.groupId, names);
+        call.ask(ApiMethod.DELETE_SHARE_GROUP_OFFSETS, asked, result -> {
+            DeleteShareGroupOffsetsResponse answer = new DeleteShareGroupOffsetsResponse();
+            answer.responses = each(result.topics, DeleteShareGroupOffsetsResponseTopic::new, (outcome, topic) -> {
+                topic.topicName = outcome.name;
+                topic.topicId = idOf(outcome.name, call);
+                call.setError(topic, outcome.error);
+            });
+            return answer;
+        });
     }
 
     /** The id would tell that the topic exists, so only a client that may see the topic gets it. */

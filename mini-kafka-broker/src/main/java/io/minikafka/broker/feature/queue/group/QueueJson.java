@@ -139,7 +139,7 @@ public final class QueueJson {
         return new QueueStore.Report(counts, limits, Optional.ofNullable(in.string("deadLetterError", null)));
     }
 
-    private static TopicIdPartition partition(JsonObject in) {
+    public static TopicIdPartition partition(JsonObject in) {
         return new TopicIdPartition(
                 new TopicPartition(in.string("topic"), in.int32("partition")), in.string("topicId"));
     }

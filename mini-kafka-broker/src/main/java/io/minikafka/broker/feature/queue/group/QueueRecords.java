@@ -8,8 +8,6 @@ import io.minikafka.broker.feature.queue.core.StoredQueue;
 import io.minikafka.broker.group.GroupKind;
 import io.minikafka.broker.group.members.GroupParts;
 import io.minikafka.broker.group.store.GroupRecords;
-import io.minikafka.common.api.ApiMessage;
-import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
 import java.io.IOException;
 import java.util.HashMap;
@@ -23,33 +21,30 @@ final class QueueRecords {
 
     /** Comes before all other records of the group. */
     static StateRecord group(String groupId, long createdMs) {
-        ApiMessage value = out -> out.writeNumberField("createdMs", createdMs);
-        return new StateRecord(groupKey(groupId), Optional.of(Json.bytes(value)));
+        return StateRecord.of(groupKey(groupId), out -> out.writeNumberField("createdMs", createdMs));
     }
 
     static StateRecord noGroup(String groupId) {
-        return new StateRecord(groupKey(groupId), Optional.empty());
+        return StateRecord.tombstone(groupKey(groupId));
     }
 
     static void addChange(String groupId, GroupQueue queue, StoredQueue.Change change, List<StateRecord> records) {
         for (Page page : change.pages()) {
-            ApiMessage value = out -> QueueJson.writeRuns(out, page);
-            records.add(new StateRecord(
-                    pageKey(groupId, queue.key, page),
-                    page.isFree() ? Optional.empty() : Optional.of(Json.bytes(value))));
+            byte[] key = pageKey(groupId, queue.key, page);
+            records.add(
+                    page.isFree()
+                            ? StateRecord.tombstone(key)
+                            : StateRecord.of(key, out -> QueueJson.writeRuns(out, page)));
         }
-        ApiMessage head = out -> {
+        records.add(StateRecord.of(headKey(groupId, queue.key), out -> {
             out.writeStringField("topic", queue.topic);
             QueueJson.writeHead(out, change.head());
-        };
-        records.add(new StateRecord(headKey(groupId, queue.key), Optional.of(Json.bytes(head))));
+        }));
     }
 
     static void addRemoval(String groupId, GroupQueue queue, List<StateRecord> records) {
-        queue.state
-                .pages()
-                .forEach(page -> records.add(new StateRecord(pageKey(groupId, queue.key, page), Optional.empty())));
-        records.add(new StateRecord(headKey(groupId, queue.key), Optional.empty()));
+        queue.state.pages().forEach(page -> records.add(StateRecord.tombstone(pageKey(groupId, queue.key, page))));
+        records.add(StateRecord.tombstone(headKey(groupId, queue.key)));
     }
 
     private static byte[] groupKey(String groupId) {

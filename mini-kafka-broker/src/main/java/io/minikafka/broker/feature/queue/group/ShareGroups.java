@@ -6,6 +6,7 @@ import io.minikafka.broker.group.Group;
 import io.minikafka.broker.group.GroupCoordinator;
 import io.minikafka.broker.group.GroupLag;
 import io.minikafka.broker.group.GroupsOfKind;
+import io.minikafka.broker.group.members.Members;
 import io.minikafka.broker.group.model.GroupType;
 import io.minikafka.broker.group.model.MemberHeartbeat;
 import io.minikafka.broker.group.model.RequestChecks;
@@ -50,7 +51,7 @@ public final class ShareGroups implements QueueStore {
         return groups.change(access, groupId, topics.size(), group -> {
             group.requireKindOrNew(ShareKind.KIND);
             if (!group.exists() && topics.isEmpty()) {
-                throw ShareMembers.unknownMember(groupId, heartbeat.member().memberId());
+                throw Members.unknownMember(groupId, heartbeat.member().memberId());
             }
             if (!group.exists() && heartbeat.memberEpoch() == MemberHeartbeat.LEAVE) {
                 return ShareMembers.left(heartbeat.member().memberId());

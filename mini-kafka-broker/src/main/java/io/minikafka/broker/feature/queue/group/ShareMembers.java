@@ -4,6 +4,7 @@ import io.minikafka.broker.coordinator.DeadlineTimer;
 import io.minikafka.broker.group.classic.LeavingMember;
 import io.minikafka.broker.group.classic.MemberIdentity;
 import io.minikafka.broker.group.members.GroupParts;
+import io.minikafka.broker.group.members.Members;
 import io.minikafka.broker.group.members.MembersOfKind;
 import io.minikafka.broker.group.members.ShortInterval;
 import io.minikafka.broker.group.model.GroupConfig;
@@ -23,7 +24,6 @@ import io.minikafka.common.api.ConsumerGroupHeartbeat;
 import io.minikafka.common.api.OffsetCommit;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -114,7 +114,7 @@ final class ShareMembers implements MembersOfKind {
         String id = heartbeat.member().memberId();
         ShareMember before = members.get(id);
         if (before == null && heartbeat.topics().isEmpty()) {
-            throw unknownMember(groupId, id);
+            throw Members.unknownMember(groupId, id);
         }
         if (heartbeat.memberEpoch() == MemberHeartbeat.LEAVE) {
             remove(id, "left");
@@ -142,11 +142,6 @@ final class ShareMembers implements MembersOfKind {
 
     static ConsumerGroupHeartbeat.Result left(String memberId) {
         return new ConsumerGroupHeartbeat.Result(memberId, MemberHeartbeat.LEAVE, 1, Optional.empty());
-    }
-
-    static BrokerException unknownMember(String groupId, String memberId) {
-        return new BrokerException(
-                ErrorCode.UNKNOWN_MEMBER_ID, "group " + groupId + " has no member \"" + memberId + "\"");
     }
 
     /** @param before null for a new member */
@@ -210,14 +205,7 @@ final class ShareMembers implements MembersOfKind {
     }
 
     private List<TopicPartition> partitions(ShareMember member) {
-        List<TopicPartition> partitions = new ArrayList<>();
-        for (String name : member.topics()) {
-            int count = topics.get().topic(name).map(GroupTopic::partitionCount).orElse(0);
-            for (int partition = 0; partition < count; partition++) {
-                partitions.add(new TopicPartition(name, partition));
-            }
-        }
-        return partitions;
+        return member.topics().stream().flatMap(topics.get()::partitionsOf).toList();
     }
 
     private long sessionNanos() {
@@ -265,9 +253,7 @@ final class ShareMembers implements MembersOfKind {
     @Override
     public List<LeavingMember.Result> leave(List<LeavingMember> leaving) {
         return leaving.stream()
-                .map(each -> new LeavingMember.Result(
-                        each.memberId(),
-                        each.instanceId(),
+                .map(each -> each.result(
                         remove(each.memberId(), "was removed")
                                 ? Optional.empty()
                                 : Optional.of(ErrorCode.UNKNOWN_MEMBER_ID)))

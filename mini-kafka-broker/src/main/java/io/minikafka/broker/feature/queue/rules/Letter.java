@@ -11,7 +11,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** A record of a dead-letter topic. */
 final class Letter {
@@ -49,7 +48,7 @@ final class Letter {
         return headers.stream()
                 .filter(header -> !header.key().startsWith(QueueHeaders.DEAD_PREFIX))
                 .filter(header -> !(hasWaited && DueTime.isSetBy(header)))
-                .collect(Collectors.toList());
+                .toList();
     }
 
     /**

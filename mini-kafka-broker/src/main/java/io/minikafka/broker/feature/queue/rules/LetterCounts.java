@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Collectors;
 
 /**
  * {@code countDeadLetters}. It reads each record of a dead-letter topic once, from the queue's position on, and remembers the offsets
@@ -54,7 +53,7 @@ public final class LetterCounts {
         try {
             Counting counting = new Counting(calls, request.groups);
             return new CountDeadLetters.Result(
-                    request.groups.stream().map(counting::count).collect(Collectors.toList()));
+                    request.groups.stream().map(counting::count).toList());
         } finally {
             long ranges =
                     scans.values().stream().mapToLong(LetterCounts::weight).sum();
@@ -88,7 +87,7 @@ public final class LetterCounts {
             Lookups lookups = new Lookups(calls);
             lookups.groupConfigs(groups.stream()
                             .filter(id -> calls.allows(AclOperation.DESCRIBE_CONFIGS, ResourceType.GROUP, id))
-                            .collect(Collectors.toList()))
+                            .toList())
                     .forEach(group -> configs.put(group.name, group));
             lookups
                     .topics(configs.values().stream()
@@ -96,13 +95,13 @@ public final class LetterCounts {
                             .filter(name ->
                                     !name.isEmpty() && calls.allows(AclOperation.DESCRIBE, ResourceType.TOPIC, name))
                             .distinct()
-                            .collect(Collectors.toList()))
+                            .toList())
                     .stream()
                     .filter(topic -> topic.error.isEmpty())
                     .forEach(topic -> topics.put(topic.name, topic));
             List<TopicPartition> partitions = topics.values().stream()
                     .flatMap(topic -> Lookups.partitions(topic).stream())
-                    .collect(Collectors.toList());
+                    .toList();
             this.starts = lookups.offsets(partitions, ListOffsets.EARLIEST);
             this.ends = lookups.offsets(partitions, ListOffsets.LATEST);
         }

@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** The conditions of a selection on the content of dead letters. It fails rather than guess. */
 final class LetterFilter {
@@ -95,7 +94,7 @@ final class LetterFilter {
             if (data != null && part.read(data, letter.headers).isPresent()) {
                 List<Header> naming = letter.headers.stream()
                         .filter(header -> header.key().equals(part.headerName()))
-                        .collect(Collectors.toList());
+                        .toList();
                 if (some.size() == DECODED_RECORDS || someBytes + data.length > DECODED_BYTES) {
                     decode(some, part, undecodable);
                     someBytes = 0;

@@ -15,7 +15,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /** Reads a bounded part of one partition, and chooses the dead letters that a step settles. It changes nothing. */
 final class LetterScan {
@@ -80,7 +79,7 @@ final class LetterScan {
             page.letters.removeIf(letter -> position.isSettled(letter.offset));
             List<Letter> candidates = page.letters.stream()
                     .filter(letter -> selected < max && isWanted.test(letter.offset))
-                    .collect(Collectors.toList());
+                    .toList();
             Predicate<Letter> matches =
                     filter.map(some -> some.among(partition, candidates)).orElse(letter -> true);
             for (Letter letter : page.letters) {

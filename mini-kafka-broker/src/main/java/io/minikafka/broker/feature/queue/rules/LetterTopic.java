@@ -16,6 +16,7 @@ import io.minikafka.common.record.AbortedFilter;
 import io.minikafka.common.record.RecordBatch;
 import io.minikafka.common.record.RecordBatches;
 import io.minikafka.common.record.RecordCursor;
+import io.minikafka.common.rpc.RpcError;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -75,7 +76,7 @@ final class LetterTopic {
         for (OffsetFetch.Committed one : calls.call(
                         new OffsetFetch.Request(redriveId(), Optional.of(partitions), requireStable, true))
                 .partitions) {
-            Lookups.check(one.error);
+            RpcError.throwIf(one.error);
             one.topicId.ifPresent(this::requireSame);
             positions.put(
                     one.partition,
@@ -109,7 +110,7 @@ final class LetterTopic {
             QueueCalls.Response<Fetch.Result> response =
                     calls.callLeader(partition(partition), fetch(partition, from), ByteBuffer.allocate(0));
             Fetch.Records fetched = response.result().partitions.get(0);
-            Lookups.check(fetched.error);
+            RpcError.throwIf(fetched.error);
             Page page = parse(response.batches(), new AbortedFilter(fetched.abortedTransactions), partition, from, to);
             requireProgress(partition, from, page.next);
             return page;
@@ -124,7 +125,7 @@ final class LetterTopic {
                 Fetch.Records fetched = calls.call(fetch(partition, offset).searching(search))
                         .partitions
                         .get(0);
-                Lookups.check(fetched.error);
+                RpcError.throwIf(fetched.error);
                 long reached =
                         fetched.searched.map(progress -> progress.nextOffset).orElse(offset);
                 requireProgress(partition, offset, reached);

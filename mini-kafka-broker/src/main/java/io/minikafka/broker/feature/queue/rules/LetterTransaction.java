@@ -77,7 +77,7 @@ record LetterTransaction(
         OffsetCommit.Request offsets = new OffsetCommit.Request(topic.redriveId(), "", -1, List.of(position));
         Retries.patiently(() -> {
             OffsetCommit.Result result = calls.call(new TxnOffsetCommit.Request(producer, offsets));
-            Lookups.check(result.partitions.get(0).error);
+            RpcError.throwIf(result.partitions.get(0).error);
             return result;
         });
     }
@@ -131,7 +131,7 @@ record LetterTransaction(
                     .get(0)
                     .error;
             if (!Lookups.is(error, ErrorCode.MESSAGE_TOO_LARGE)) {
-                Lookups.check(error);
+                RpcError.throwIf(error);
             }
             return error;
         });

@@ -15,15 +15,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** Questions about topics and groups. The error of an element fails the question. */
 record Lookups(QueueCalls calls) {
-    static void check(Optional<RpcError> error) {
-        if (error.isPresent()) {
-            throw error.get().exception();
-        }
-    }
 
     static boolean is(Optional<RpcError> error, ErrorCode code) {
         return error.isPresent() && error.get().code == code;
@@ -35,13 +29,13 @@ record Lookups(QueueCalls calls) {
         if (is(queue.error, ErrorCode.GROUP_ID_NOT_FOUND)) {
             return Optional.empty();
         }
-        check(queue.error);
+        RpcError.throwIf(queue.error);
         return Optional.of(queue);
     }
 
     DescribeQueues.Group queue(String groupId) {
         DescribeQueues.Group queue = describe(groupId);
-        check(queue.error);
+        RpcError.throwIf(queue.error);
         return queue;
     }
 
@@ -61,7 +55,7 @@ record Lookups(QueueCalls calls) {
                 || is(topic.error, ErrorCode.INVALID_TOPIC_EXCEPTION)) {
             return Optional.empty();
         }
-        check(topic.error);
+        RpcError.throwIf(topic.error);
         return Optional.of(topic);
     }
 
@@ -80,12 +74,12 @@ record Lookups(QueueCalls calls) {
         return topic.partitions.stream()
                 .map(one -> new TopicPartition(topic.name, one.partition))
                 .sorted()
-                .collect(Collectors.toList());
+                .toList();
     }
 
     List<DescribeConfigs.Entry> groupConfigs(String groupId) {
         DescribeConfigs.Topic group = groupConfigs(List.of(groupId)).get(0);
-        check(group.error);
+        RpcError.throwIf(group.error);
         return group.configs;
     }
 
@@ -94,20 +88,21 @@ record Lookups(QueueCalls calls) {
         return calls.call(new DescribeConfigs.Request(List.of(), false, DescribeConfigs.View.SETTINGS, ids)).groups;
     }
 
-    String topicConfig(String topic, String name) {
+    List<DescribeConfigs.Entry> topicConfigs(String topic) {
         DescribeConfigs.Topic described = calls.call(new DescribeConfigs.Request(List.of(topic), false))
                 .topics
                 .get(0);
-        check(described.error);
-        return value(described.configs, name);
+        RpcError.throwIf(described.error);
+        return described.configs;
     }
 
     /** The groups that must finish a record of the topic before it is deleted. */
     List<String> consumedBy(String topic) {
-        return Arrays.stream(topicConfig(topic, QueueDefaults.CONSUMED_BY).split(",", -1))
+        String groups = value(topicConfigs(topic), QueueDefaults.CONSUMED_BY);
+        return Arrays.stream(groups.split(",", -1))
                 .map(String::strip)
                 .filter(group -> !group.isEmpty())
-                .collect(Collectors.toList());
+                .toList();
     }
 
     /** Empty text if there is no such config. */
@@ -128,7 +123,7 @@ record Lookups(QueueCalls calls) {
             List<TopicPartition> partitions, long timestamp, IsolationLevel isolation) {
         List<ListOffsets.Partition> asked = partitions.stream()
                 .map(one -> new ListOffsets.Partition(one, Optional.empty(), timestamp))
-                .collect(Collectors.toList());
+                .toList();
         Map<TopicPartition, ListOffsets.Found> offsets = new HashMap<>();
         calls.call(new ListOffsets.Request(isolation, asked))
                 .partitions

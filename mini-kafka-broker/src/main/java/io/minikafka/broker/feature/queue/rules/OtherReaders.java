@@ -77,7 +77,7 @@ final class OtherReaders {
 
     /** A group that cannot be described may be a reader. */
     private void add(String groupId, Optional<RpcError> error, boolean reads) {
-        Lookups.check(error.filter(failure -> failure.code.retriable()));
+        RpcError.throwIf(error.filter(failure -> failure.code.retriable()));
         if (error.isPresent() ? error.get().code != ErrorCode.GROUP_ID_NOT_FOUND : reads) {
             groups.add(groupId);
         }

@@ -76,7 +76,7 @@ public final class QueueCreation {
         List<CreateQueue.Change> changed = before.stream()
                 .filter(old -> existing.isPresent() && !after.apply(old.name).equals(old.value))
                 .map(old -> new CreateQueue.Change(old.name, old.value, after.apply(old.name)))
-                .collect(Collectors.toList());
+                .toList();
         return new CreateQueue.Result(
                 existing.isEmpty(),
                 Optional.of(deadLetters).filter(name -> !name.isEmpty()),
@@ -98,19 +98,12 @@ public final class QueueCreation {
     private boolean isUnwritten(String topic) {
         var ends = lookups.offsets(Lookups.partitions(lookups.topic(topic)), ListOffsets.LATEST)
                 .values();
-        ends.forEach(end -> Lookups.check(end.error));
+        ends.forEach(end -> RpcError.throwIf(end.error));
         return ends.stream().allMatch(end -> end.offset == 0);
     }
 
     private Map<String, String> ownConfigs(String topic) {
-        DescribeConfigs.Topic described = patiently(() -> {
-            DescribeConfigs.Topic one = calls.call(new DescribeConfigs.Request(List.of(topic), false))
-                    .topics
-                    .get(0);
-            Lookups.check(one.error);
-            return one;
-        });
-        return described.configs.stream()
+        return patiently(() -> lookups.topicConfigs(topic)).stream()
                 .filter(config -> config.source.equals("topic"))
                 .collect(Collectors.toMap(config -> config.name, config -> config.value));
     }
@@ -183,19 +176,20 @@ public final class QueueCreation {
         if (Lookups.is(error, ErrorCode.TOPIC_ALREADY_EXISTS)) {
             return false;
         }
-        Lookups.check(error);
+        RpcError.throwIf(error);
         return true;
     }
 
     private void alterTopic(String topic, Map<String, String> configs) {
         List<AlterConfigs.Topic> change = List.of(new AlterConfigs.Topic(topic, configs, List.of()));
-        Lookups.check(calls.call(new AlterConfigs.Request(change, false)).topics.get(0).error);
+        RpcError.throwIf(
+                calls.call(new AlterConfigs.Request(change, false)).topics.get(0).error);
     }
 
     private void alterGroup(String groupId, Map<String, String> configs, boolean validateOnly) {
         if (!configs.isEmpty()) {
             List<AlterConfigs.Topic> change = List.of(new AlterConfigs.Topic(groupId, configs, List.of()));
-            Lookups.check(calls.call(new AlterConfigs.Request(List.of(), List.of(), change, validateOnly))
+            RpcError.throwIf(calls.call(new AlterConfigs.Request(List.of(), List.of(), change, validateOnly))
                     .groups
                     .get(0)
                     .error);
@@ -216,9 +210,9 @@ public final class QueueCreation {
         patiently(() -> {
             List<AlterOffsets.Partition> starts = Lookups.partitions(lookups.topic(topic)).stream()
                     .map(partition -> new AlterOffsets.Partition(partition, target))
-                    .collect(Collectors.toList());
+                    .toList();
             AlterOffsets.Result result = calls.call(new AlterOffsets.Request(groupId, false, starts, true));
-            result.partitions.forEach(moved -> Lookups.check(moved.error));
+            result.partitions.forEach(moved -> RpcError.throwIf(moved.error));
             return result;
         });
     }

@@ -17,6 +17,7 @@ import io.minikafka.common.api.Settlement;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.record.Compression;
+import io.minikafka.common.rpc.RpcError;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -158,7 +159,7 @@ public final class SettlementStep {
 
     private long offset(TopicPartition partition, long timestamp) {
         ListOffsets.Found found = lookups.offsets(List.of(partition), timestamp).get(partition);
-        Lookups.check(found.error);
+        RpcError.throwIf(found.error);
         return found.offset;
     }
 
@@ -176,7 +177,7 @@ public final class SettlementStep {
         List<LetterRange> ranges = new ArrayList<>();
         var written = lookups.offsets(partitions, ListOffsets.LATEST, IsolationLevel.READ_UNCOMMITTED);
         lookups.offsets(partitions, ListOffsets.LATEST).forEach((partition, end) -> {
-            Lookups.check(end.error.or(() -> written.get(partition).error));
+            RpcError.throwIf(end.error.or(() -> written.get(partition).error));
             if (end.offset < written.get(partition).offset) { // clients repeat the request until their timeout
                 throw new BrokerException(
                         ErrorCode.CONCURRENT_TRANSACTIONS,
@@ -270,7 +271,7 @@ public final class SettlementStep {
         // topics.
         if (!plan.scan.skippedTopics.isEmpty()) {
             for (Metadata.Topic named : lookups.topics(List.copyOf(plan.scan.skippedTopics))) {
-                Lookups.check(named.error.filter(error -> error.code == ErrorCode.TOPIC_AUTHORIZATION_FAILED));
+                RpcError.throwIf(named.error.filter(error -> error.code == ErrorCode.TOPIC_AUTHORIZATION_FAILED));
             }
         }
         for (TopicPartition target : plan.scan.copies.keySet()) {
@@ -338,7 +339,7 @@ public final class SettlementStep {
                 topic.topicId,
                 scan.chosen.stream()
                         .mapToObj(offset -> new LetterPlace(plan.partition, offset))
-                        .collect(Collectors.toList()),
+                        .toList(),
                 (int) scan.selected - scan.skipped,
                 scan.skipped,
                 scan.chosenRanges(),
