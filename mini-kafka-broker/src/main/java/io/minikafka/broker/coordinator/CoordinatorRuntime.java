@@ -146,14 +146,11 @@ public final class CoordinatorRuntime<S extends CoordinatorShard> {
     }
 
     private CompletableFuture<Void> load(int partition, IntSupplier leaderEpoch) {
-        return thread.call(
-                thread.insisting(owner),
-                () -> {
-                    requireOpen();
-                    requireLeader(partition); // may have changed before this task could run
-                    return Answer.settled(loadOnOwner(partition, leaderEpoch.getAsInt()));
-                },
-                () -> {});
+        return thread.serve(thread.insisting(owner), () -> {
+            requireOpen();
+            requireLeader(partition); // may have changed before this task could run
+            return Answer.settled(loadOnOwner(partition, leaderEpoch.getAsInt()));
+        });
     }
 
     private CompletableFuture<Void> loadOnOwner(int partition, int leaderEpoch) {
@@ -312,7 +309,12 @@ public final class CoordinatorRuntime<S extends CoordinatorShard> {
     public <T> CompletableFuture<T> call(
             Access client, String key, Function<S, CompletableFuture<T>> request, Runnable after) {
         Executor inTurn = fairOwner.of(ClientKey.of(client.host()), key);
-        return thread.call(inTurn, () -> answer(key, request), after);
+        return thread.serve(inTurn, () -> answer(key, request), after);
+    }
+
+    /** The same, if nothing has to follow the answer. */
+    public <T> CompletableFuture<T> call(Access client, String key, Function<S, CompletableFuture<T>> request) {
+        return call(client, key, request, () -> {});
     }
 
     /** The same for a frequent write. The future may complete on the thread that syncs the log, so what follows it must be short. */
@@ -323,13 +325,11 @@ public final class CoordinatorRuntime<S extends CoordinatorShard> {
 
     /** The same on the shard of a partition. */
     public <T> CompletableFuture<T> call(int partition, Function<S, CompletableFuture<T>> request) {
-        return thread.call(
-                () -> {
-                    requireOpen();
-                    Running found = running(partition);
-                    return new Answer<>(request.apply(found.shard), found.log::settled);
-                },
-                () -> {});
+        return thread.serve(owner, () -> {
+            requireOpen();
+            Running found = running(partition);
+            return new Answer<>(request.apply(found.shard), found.log::settled);
+        });
     }
 
     private <T> Answer<T> answer(String key, Function<S, CompletableFuture<T>> request) {
@@ -356,28 +356,25 @@ public final class CoordinatorRuntime<S extends CoordinatorShard> {
             changed.add(running(key));
             return change.apply(key);
         };
-        return thread.call(
-                () -> {
-                    keys.forEach(this::running);
-                    return new Answer<>(inSteps(keys, step), () -> settled(changed));
-                },
-                () -> {});
+        return thread.serve(owner, () -> {
+            keys.forEach(this::running);
+            return new Answer<>(inSteps(keys, step), () -> settled(changed));
+        });
     }
 
     /** Reads one element after the other for a long answer. Other requests do not wait for all of them. */
     public <E, R> CompletableFuture<List<R>> callEach(Supplier<List<E>> elements, Function<E, R> step) {
-        return thread.call(() -> Answer.settled(inSteps(elements.get(), step)), () -> {});
+        return thread.serve(owner, () -> Answer.settled(inSteps(elements.get(), step)));
     }
 
     /** The same for a request of a client. It begins in turn with those of others, and one element needs no further turn. */
     public <E, R> CompletableFuture<List<R>> callEach(Access client, List<E> elements, Function<E, R> step) {
-        return thread.call(
+        return thread.serve(
                 fairOwner.of(ClientKey.of(client.host()), ""),
                 () -> Answer.settled(
                         elements.size() == 1
                                 ? CompletableFuture.completedFuture(List.of(step.apply(elements.get(0))))
-                                : inSteps(elements, step)),
-                () -> {});
+                                : inSteps(elements, step)));
     }
 
     private <E, R> CompletableFuture<List<R>> inSteps(List<E> elements, Function<E, R> step) {

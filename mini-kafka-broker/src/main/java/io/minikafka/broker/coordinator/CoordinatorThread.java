@@ -73,16 +73,16 @@ final class CoordinatorThread {
     }
 
     <T> CompletableFuture<T> call(Executor turns, Supplier<T> task) {
-        return call(turns, () -> Answer.settled(CompletableFuture.completedFuture(task.get())), () -> {});
-    }
-
-    /** @param after runs on the owner when the answer has been given */
-    <T> CompletableFuture<T> call(Supplier<Answer<T>> task, Runnable after) {
-        return call(owner, task, after);
+        return serve(turns, () -> Answer.settled(CompletableFuture.completedFuture(task.get())));
     }
 
     /** @param turns run the task on the owner */
-    <T> CompletableFuture<T> call(Executor turns, Supplier<Answer<T>> task, Runnable after) {
+    <T> CompletableFuture<T> serve(Executor turns, Supplier<Answer<T>> task) {
+        return serve(turns, task, () -> {});
+    }
+
+    /** @param after runs on the owner when the answer has been given */
+    <T> CompletableFuture<T> serve(Executor turns, Supplier<Answer<T>> task, Runnable after) {
         CompletableFuture<T> future = new CompletableFuture<>();
         attempt(new Call<>(turns, task, owner, after, future), true);
         return future;

@@ -39,8 +39,9 @@ final class DescribedGroups {
         try {
             RequestChecks.groupId(groupId);
             requireRoom(groupId);
-            DescribeGroups.Group described =
-                    group.map(found -> view.apply(found).described()).orElseGet(() -> GroupView.dead(groupId));
+            DescribeGroups.Group described = group.map(view)
+                    .map(GroupView::described)
+                    .orElseGet(() -> GroupView.dead(groupId, Optional.empty()));
             group.ifPresent(found -> requireVisible(found.members().describedTopics()));
             elements += described.members.size() + described.partitions.size();
             described.streams.ifPresent(streams ->
@@ -52,7 +53,7 @@ final class DescribedGroups {
             described.partitions.forEach(partition -> requireVisible(partition.partition.topic()));
             return described;
         } catch (BrokerException e) {
-            return GroupView.refused(groupId, e);
+            return GroupView.dead(groupId, Optional.of(RpcError.of(e)));
         }
     }
 
@@ -91,7 +92,7 @@ final class DescribedGroups {
     GroupDescription forKafka(String groupId) {
         GroupDescription described = groups.apply(groupId)
                 .map(GroupView::describedForKafka)
-                .orElseGet(() -> GroupView.deadForKafka(groupId));
+                .orElseGet(() -> GroupView.deadForKafka(groupId, Optional.empty()));
         try {
             if (described.group().type() != GroupType.CLASSIC) {
                 described
@@ -100,7 +101,7 @@ final class DescribedGroups {
             }
             return described;
         } catch (BrokerException e) {
-            return GroupView.refusedForKafka(groupId, RpcError.of(e));
+            return GroupView.deadForKafka(groupId, Optional.of(RpcError.of(e)));
         }
     }
 

@@ -324,7 +324,7 @@ public final class Group {
     private void becomeConsumerGroup(List<Member> continuing) {
         int epoch = continuing.stream().mapToInt(Member::epoch).reduce(epoch(), Math::max);
         List<StateRecord> records = new ArrayList<>(List.of(GroupRecords.noClassic(id)));
-        continuing.forEach(member -> records.add(GroupRecords.member(id, member)));
+        continuing.forEach(member -> records.add(GroupRecords.member(GroupRecords.MEMBER, id, member)));
         journal.write(new GroupMetadata(epoch, GroupMetadata.NOT_EMPTY, Optional.empty()), records);
         replace(consumerMembers(continuing));
         journal.log().happened("becomes a consumer group; its " + continuing.size() + " members join again");
@@ -359,7 +359,7 @@ public final class Group {
         ClassicMembers continuing = downgrade.members();
         Set<String> memberIds = continuing.members().keySet();
         List<StateRecord> records = new ArrayList<>();
-        memberIds.forEach(memberId -> records.add(GroupRecords.noMember(id, memberId)));
+        memberIds.forEach(memberId -> records.add(GroupRecords.noMember(GroupRecords.MEMBER, id, memberId)));
         records.add(GroupRecords.classic(id, continuing));
         journal.write(
                 new GroupMetadata(

@@ -240,26 +240,17 @@ public final class GroupCoordinator {
     /** Has a heartbeat answered that waits for a rebalance. */
     public void endClassicHeartbeat(Access access, MemberGeneration sender) {
         RequestChecks.membership(access, sender.groupId());
-        runtime.call(
-                access,
-                sender.groupId(),
-                shard -> {
-                    shard.find(sender.groupId())
-                            .ifPresent(group -> group.members().endClassicHeartbeat(sender.memberId()));
-                    return CompletableFuture.completedFuture(null);
-                },
-                () -> {});
+        runtime.call(access, sender.groupId(), shard -> {
+            shard.find(sender.groupId()).ifPresent(group -> group.members().endClassicHeartbeat(sender.memberId()));
+            return CompletableFuture.completedFuture(null);
+        });
     }
 
     /** Removes members, of either kind of group. */
     public CompletableFuture<List<LeavingMember.Result>> leaveGroup(
             Access access, String groupId, List<LeavingMember> leaving) {
         RequestChecks.membership(access, groupId);
-        return change(
-                access,
-                groupId,
-                group -> CompletableFuture.completedFuture(group.members().leave(leaving)),
-                () -> {});
+        return requests.apply(access, groupId, 0, group -> group.members().leave(leaving));
     }
 
     /** Has the members of a group, of either kind, give up their partitions and get them again. */
@@ -309,15 +300,15 @@ public final class GroupCoordinator {
         List<PartitionLag> added = new ArrayList<>(); // the owner fills it before the next stage begins
         int elements = request.partitions.map(List::size).orElse(Integer.MAX_VALUE);
         return PermittedFetches.fetch(access, request, asked -> {
-            Function<Group, CompletableFuture<OffsetFetch.Result>> fetch = group -> {
+            Function<Group, OffsetFetch.Result> fetch = group -> {
                 if (group.exists()) {
                     group.members().checkFetch(memberId, memberEpoch);
                 }
                 OffsetFetch.Result result = group.offsets().fetch(asked.partitions, asked.requireStable);
                 added.addAll(AddedPartitions.in(result, group, topics));
-                return CompletableFuture.completedFuture(result);
+                return result;
             };
-            return requests.change(access, asked.groupId, elements, fetch, () -> {})
+            return requests.apply(access, asked.groupId, elements, fetch)
                     .thenCompose(
                             result -> leaders.complete(added).thenApply(all -> AddedPartitions.started(result, all)));
         });
@@ -329,16 +320,12 @@ public final class GroupCoordinator {
         access.require(AclOperation.DELETE, ResourceType.GROUP, groupId);
         Permitted<TopicPartition> permitted =
                 access.permitted(AclOperation.READ, ResourceType.TOPIC, request.partitions, TopicPartition::topic);
-        CompletableFuture<OffsetCommit.Result> deleted = change(
-                access,
-                groupId,
-                group -> {
-                    group.requireExists(groupId.isEmpty() ? ErrorCode.INVALID_GROUP_ID : ErrorCode.GROUP_ID_NOT_FOUND);
-                    RedriveCommits.requireNoPosition(
-                            groupId, group.offsets(), group.context().config().live());
-                    return CompletableFuture.completedFuture(group.deleteOffsets(permitted.elements(), request.dryRun));
-                },
-                () -> {});
+        CompletableFuture<OffsetCommit.Result> deleted = requests.apply(access, groupId, 0, group -> {
+            group.requireExists(groupId.isEmpty() ? ErrorCode.INVALID_GROUP_ID : ErrorCode.GROUP_ID_NOT_FOUND);
+            RedriveCommits.requireNoPosition(
+                    groupId, group.offsets(), group.context().config().live());
+            return group.deleteOffsets(permitted.elements(), request.dryRun);
+        });
         return deleted.thenApply(result -> new OffsetCommit.Result(permitted.complete(
                 result.partitions, (partition, error) -> new OffsetCommit.Committed(partition, Optional.of(error)))));
     }
@@ -353,14 +340,13 @@ public final class GroupCoordinator {
             Access access, String groupId, boolean dryRun, List<OffsetMove> moves) {
         access.require(AclOperation.READ, ResourceType.GROUP, groupId);
         OffsetReset reset = new OffsetReset(access.host(), dryRun, false, moves);
-        return change(
+        return requests.apply(
                 access,
                 groupId,
-                group -> CompletableFuture.completedFuture(
-                        group.kind().orElse(null) instanceof GroupKind.WithStartOffsets<?> kind
-                                ? kind.alterOffsets(group, reset)
-                                : reset.moveCommits(group)),
-                () -> {});
+                0,
+                group -> group.kind().orElse(null) instanceof GroupKind.WithStartOffsets<?> kind
+                        ? kind.alterOffsets(group, reset)
+                        : reset.moveCommits(group));
     }
 
     public CompletableFuture<DeleteGroups.Result> delete(Access access, DeleteGroups.Request request) {
@@ -409,7 +395,7 @@ public final class GroupCoordinator {
         DescribedGroups describing = new DescribedGroups(access, requests::find);
         return runtime.callEach(access, permitted.elements(), id -> describing.inJson(id, view))
                 .thenApply(groups -> new DescribeGroups.Result(
-                        permitted.complete(groups, (groupId, error) -> GroupView.refused(groupId, error.exception()))));
+                        permitted.complete(groups, (groupId, error) -> GroupView.dead(groupId, Optional.of(error)))));
     }
 
     /** The same partition with the lag behind its log now. */
@@ -425,7 +411,8 @@ public final class GroupCoordinator {
                 groupIds.stream().distinct().toList(),
                 groupId -> groupId);
         return runtime.callEach(access, permitted.elements(), new DescribedGroups(access, requests::find)::forKafka)
-                .thenApply(groups -> permitted.complete(groups, GroupView::refusedForKafka));
+                .thenApply(groups ->
+                        permitted.complete(groups, (id, error) -> GroupView.deadForKafka(id, Optional.of(error))));
     }
 
     GroupView view(Group group) {

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** Brings requests to their groups. Threads: any may call {@link #change}; the other methods are for the coordinator's owner. */
+/** Brings requests to their groups. Threads: any may call the methods that return a future; the others are for the coordinator's owner. */
 final class GroupRequests {
     /** The owner subscribes a member to so many topics, or commits as many offsets, in a few milliseconds. */
     private static final int MANY = 1_000;
@@ -53,16 +53,20 @@ final class GroupRequests {
         return elements > MANY ? large.run(serving) : serving.apply(() -> {});
     }
 
+    /** The same for a request that waits for no other member. */
+    <T> CompletableFuture<T> apply(Access access, String groupId, int elements, Function<Group, T> request) {
+        return change(
+                access, groupId, elements, group -> CompletableFuture.completedFuture(request.apply(group)), () -> {});
+    }
+
     /** The same for offset commits and acknowledgements: see {@link CoordinatorRuntime#callAndRelease}. */
     <T> CompletableFuture<T> store(Access access, String groupId, int elements, Function<Group, T> request) {
-        Function<Group, CompletableFuture<T>> storing =
-                group -> CompletableFuture.completedFuture(request.apply(group));
         if (elements > MANY) {
-            return change(access, groupId, elements, storing, () -> {});
+            return apply(access, groupId, elements, request);
         }
         return runtime.callAndRelease(access, groupId, shard -> {
             RequestChecks.groupId(groupId);
-            return shard.change(groupId, storing);
+            return CompletableFuture.completedFuture(shard.change(groupId, request));
         });
     }
 

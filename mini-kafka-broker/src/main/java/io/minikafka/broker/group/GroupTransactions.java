@@ -47,21 +47,17 @@ public final class GroupTransactions {
             short producerEpoch,
             long guard,
             Optional<ErrorCode> withoutGroup) {
-        return runtime.call(
-                access,
-                request.groupId,
-                shard -> {
-                    RequestChecks.groupId(request.groupId);
-                    if (guard(producerId) != guard) {
-                        throw new BrokerException(
-                                ErrorCode.CONCURRENT_TRANSACTIONS,
-                                "the transaction of producer " + producerId
-                                        + " has ended before it could commit offsets of group " + request.groupId);
-                    }
-                    return CompletableFuture.completedFuture(
-                            shard.commitInTransaction(access.host(), request, producerId, producerEpoch, withoutGroup));
-                },
-                () -> {});
+        return runtime.call(access, request.groupId, shard -> {
+            RequestChecks.groupId(request.groupId);
+            if (guard(producerId) != guard) {
+                throw new BrokerException(
+                        ErrorCode.CONCURRENT_TRANSACTIONS,
+                        "the transaction of producer " + producerId
+                                + " has ended before it could commit offsets of group " + request.groupId);
+            }
+            return CompletableFuture.completedFuture(
+                    shard.commitInTransaction(access.host(), request, producerId, producerEpoch, withoutGroup));
+        });
     }
 
     /** Ends a transaction in all groups of a partition of {@code __consumer_offsets}, in place of a marker in its log. */

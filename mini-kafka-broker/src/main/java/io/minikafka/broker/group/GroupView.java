@@ -17,7 +17,6 @@ import io.minikafka.common.api.DescribeGroups;
 import io.minikafka.common.api.Fetch;
 import io.minikafka.common.api.ListGroups;
 import io.minikafka.common.api.PartitionLag;
-import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.rpc.RpcError;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -42,15 +41,8 @@ public final class GroupView {
         this.logEnds = logEnds;
     }
 
-    static DescribeGroups.Group dead(String groupId) {
-        return dead(groupId, Optional.empty());
-    }
-
-    static DescribeGroups.Group refused(String groupId, BrokerException why) {
-        return dead(groupId, Optional.of(RpcError.of(why)));
-    }
-
-    private static DescribeGroups.Group dead(String groupId, Optional<RpcError> error) {
+    /** A group that does not exist, or that is not described because of this error. */
+    static DescribeGroups.Group dead(String groupId, Optional<RpcError> error) {
         return new DescribeGroups.Group(
                 groupId,
                 GroupState.DEAD.wireName(),
@@ -63,15 +55,7 @@ public final class GroupView {
                 error);
     }
 
-    static GroupDescription deadForKafka(String groupId) {
-        return deadForKafka(groupId, Optional.empty());
-    }
-
-    static GroupDescription refusedForKafka(String groupId, RpcError why) {
-        return deadForKafka(groupId, Optional.of(why));
-    }
-
-    private static GroupDescription deadForKafka(String groupId, Optional<RpcError> refusal) {
+    static GroupDescription deadForKafka(String groupId, Optional<RpcError> refusal) {
         GroupListing none = new GroupListing(groupId, GroupType.CLASSIC, GroupState.DEAD, "");
         return new GroupDescription(none, 0, "", List.of(), refusal);
     }

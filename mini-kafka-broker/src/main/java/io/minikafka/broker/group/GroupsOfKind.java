@@ -36,8 +36,7 @@ public final class GroupsOfKind {
      * @param request gets the group with this id, which may be new or of another kind
      */
     public <T> CompletableFuture<T> change(Access access, String groupId, int elements, Function<Group, T> request) {
-        return groups.requests.change(
-                access, groupId, elements, group -> CompletableFuture.completedFuture(request.apply(group)), () -> {});
+        return groups.requests.apply(access, groupId, elements, request);
     }
 
     /** The same for a frequent write of the broker itself. The future may complete on the thread that syncs the log. */

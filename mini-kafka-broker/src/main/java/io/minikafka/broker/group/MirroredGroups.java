@@ -73,8 +73,7 @@ public final class MirroredGroups {
     }
 
     public CompletableFuture<State> read(String groupId, Predicate<String> topics) {
-        return groups.requests.change(
-                Access.BROKER, groupId, 0, group -> CompletableFuture.completedFuture(state(group, topics)), () -> {});
+        return groups.requests.apply(Access.BROKER, groupId, 0, group -> state(group, topics));
     }
 
     private static State state(Group group, Predicate<String> topics) {
@@ -107,16 +106,11 @@ public final class MirroredGroups {
      * @param guard runs just before the change, and may throw
      */
     public CompletableFuture<Void> write(String groupId, boolean isShare, List<OffsetChange> changes, Runnable guard) {
-        return groups.requests.change(
-                Access.BROKER,
-                groupId,
-                changes.size(),
-                group -> {
-                    guard.run();
-                    write(group, isShare, changes);
-                    return CompletableFuture.completedFuture(null);
-                },
-                () -> {});
+        return groups.requests.apply(Access.BROKER, groupId, changes.size(), group -> {
+            guard.run();
+            write(group, isShare, changes);
+            return null;
+        });
     }
 
     private void write(Group group, boolean isShare, List<OffsetChange> changes) {

@@ -126,10 +126,7 @@ public final class TransactionCoordinator implements TransactionEntry {
                             + MAX_ID_CHARS + ", not all blank and no control characters"));
         }
         Supplier<CompletableFuture<ProducerIdAndEpoch>> init = () -> runtime.call(
-                access,
-                sender.transactionalId(),
-                shard -> shard.initProducerId(sender, timeoutMs, INIT_WAIT_MS),
-                () -> {});
+                access, sender.transactionalId(), shard -> shard.initProducerId(sender, timeoutMs, INIT_WAIT_MS));
         return isUsed() ? init.get() : beginUse().thenCompose(begun -> init.get());
     }
 
@@ -147,11 +144,7 @@ public final class TransactionCoordinator implements TransactionEntry {
 
     private CompletableFuture<Void> joinPermitted(
             Access access, TransactionSender sender, Collection<TransactionPartition> partitions) {
-        return request(
-                        access,
-                        sender.transactionalId(),
-                        WAIT_MS,
-                        (known, at) -> rules.join(known, sender, partitions, at))
+        return request(access, sender.transactionalId(), (known, at) -> rules.join(known, sender, partitions, at))
                 .thenApply(next -> null);
     }
 
@@ -161,11 +154,7 @@ public final class TransactionCoordinator implements TransactionEntry {
         if (sender.version() == TransactionVersion.V2) {
             return joinPermitted(access, sender, partitions);
         }
-        return request(
-                        access,
-                        sender.transactionalId(),
-                        WAIT_MS,
-                        (known, at) -> rules.check(known, sender, partitions, at))
+        return request(access, sender.transactionalId(), (known, at) -> rules.check(known, sender, partitions, at))
                 .thenApply(next -> null);
     }
 
@@ -199,18 +188,13 @@ public final class TransactionCoordinator implements TransactionEntry {
     public CompletableFuture<ProducerIdAndEpoch> endTransaction(
             Access access, TransactionSender sender, boolean committed) {
         access.require(AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, sender.transactionalId());
-        return request(
-                access, sender.transactionalId(), WAIT_MS, (known, at) -> rules.end(known, sender, committed, at));
+        return request(access, sender.transactionalId(), (known, at) -> rules.end(known, sender, committed, at));
     }
 
     /** Aborts a transaction for an operator, and fences its producer. */
     public CompletableFuture<Void> abort(Access access, String transactionalId, OptionalLong startMs) {
         access.requireCluster(AclOperation.ALTER);
-        return request(
-                        access,
-                        transactionalId,
-                        WAIT_MS,
-                        (known, at) -> rules.abort(transactionalId, startMs, known, at))
+        return request(access, transactionalId, (known, at) -> rules.abort(transactionalId, startMs, known, at))
                 .thenApply(next -> null);
     }
 
@@ -269,8 +253,7 @@ public final class TransactionCoordinator implements TransactionEntry {
                 transactionalId,
                 shard -> CompletableFuture.completedFuture(shard.describe(transactionalId)
                         .orElseThrow(() -> TransactionRules.notFound(transactionalId))
-                        .visibleTo(access)),
-                () -> {});
+                        .visibleTo(access)));
     }
 
     @Override
@@ -315,11 +298,9 @@ public final class TransactionCoordinator implements TransactionEntry {
         Outcome apply(Optional<TransactionMetadata> known, Moment at);
     }
 
-    private CompletableFuture<ProducerIdAndEpoch> request(
-            Access access, String transactionalId, int waitMs, Rule rule) {
+    private CompletableFuture<ProducerIdAndEpoch> request(Access access, String transactionalId, Rule rule) {
         return isUsed()
-                ? runtime.call(
-                        access, transactionalId, shard -> shard.request(transactionalId, waitMs, rule::apply), () -> {})
+                ? runtime.call(access, transactionalId, shard -> shard.request(transactionalId, WAIT_MS, rule::apply))
                 : CompletableFuture.failedFuture(refusalOfUnknown(rule));
     }
 

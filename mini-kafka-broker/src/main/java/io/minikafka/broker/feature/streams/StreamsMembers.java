@@ -19,6 +19,7 @@ import io.minikafka.broker.group.model.GroupState;
 import io.minikafka.broker.group.model.GroupTopics;
 import io.minikafka.broker.group.model.Member;
 import io.minikafka.broker.group.model.MemberConnection;
+import io.minikafka.broker.group.model.TopicChange;
 import io.minikafka.broker.group.store.GroupContext;
 import io.minikafka.broker.topic.config.StreamsSettings;
 import io.minikafka.common.TopicPartition;
@@ -218,7 +219,7 @@ public final class StreamsMembers implements StreamsGroup {
         if (size() > 0 && !next.equals(now)) {
             reconciler.use(
                     next,
-                    Cause.topicsChanged(now.plan().existingTopics(), next.plan().existingTopics()));
+                    TopicChange.cause(now.plan().existingTopics(), next.plan().existingTopics()));
         }
     }
 
@@ -338,11 +339,6 @@ public final class StreamsMembers implements StreamsGroup {
     @Override
     public Set<String> describedTopics() {
         return policy().topology().topics();
-    }
-
-    @Override
-    public long bytes() {
-        return reconciler.bytes();
     }
 
     @Override

@@ -46,7 +46,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The members of a classic group: one of them, the leader, assigns the partitions. When a rebalance is complete, the new
- * generation is stored before any member learns of it. On the coordinator's owner only.
+ * generation is stored before any member learns of it. The broker tells them nothing by itself: the leader sees a change of
+ * topics in its metadata and joins again, and the others learn of a rebalance from their heartbeats. On the coordinator's owner only.
  */
 public final class ClassicGroupMembers implements Members {
     /** The size of this object with its parts, without members. */
@@ -269,14 +270,6 @@ public final class ClassicGroupMembers implements Members {
         update(rules.rebalance(members, nowNanos()), cause);
         answerWaiting();
     }
-
-    /** Does nothing: the group's leader sees the change in its metadata, and joins again. */
-    @Override
-    public void topicsChanged() {}
-
-    /** Does nothing: classic members learn of a rebalance from their heartbeats. */
-    @Override
-    public void notifyMembers() {}
 
     @Override
     public Optional<List<Member>> asConsumers(GroupTopics topics) {

@@ -94,8 +94,7 @@ public final class ConsumerGroupMembers implements Members {
         this.rules = new HeartbeatRules(groupId, context, sessions, batching);
         this.timer = new DeadlineTimer(context.clock());
         this.classic = new ClassicClients(context, () -> membership, sessions, this::heartbeat);
-        this.membership =
-                Membership.of(groupId, policy, journal.metadata().epoch(), members, topics.get(), Cause.loaded());
+        this.membership = Membership.of(groupId, policy, journal.metadata().epoch(), members, topics.get());
         this.reconciliation = new Reconciliation(context.clock(), membership);
         this.memory = context.memory().accountOfMembers(groupId);
         memory.set(bytesOf(membership));
@@ -110,11 +109,6 @@ public final class ConsumerGroupMembers implements Members {
     /** Computes the target assignment with another policy. */
     public void use(AssignmentPolicy policy, Cause cause) {
         become(membership.under(policy).retargeted(topics.get(), cause), cause, cause.detail());
-    }
-
-    @Override
-    public long bytes() {
-        return memory.bytes();
     }
 
     @Override
@@ -356,10 +350,8 @@ public final class ConsumerGroupMembers implements Members {
 
     @Override
     public void rebalance() {
-        become(
-                membership.paused(Cause.requested()),
-                Cause.requested(),
-                Cause.requested().detail());
+        Cause cause = Cause.requested();
+        become(membership.paused(cause), cause, cause.detail());
     }
 
     @Override

@@ -3,11 +3,9 @@ package io.minikafka.broker.group.members;
 import io.minikafka.broker.group.classic.LeavingMember;
 import io.minikafka.broker.group.model.GroupType;
 import io.minikafka.broker.group.store.GroupMetadata;
-import io.minikafka.common.api.OffsetCommit;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Describes a classic or consumer group without members, so that such a group needs no object of its own for them. It serves no request:
@@ -28,11 +26,6 @@ public enum IdleMembers implements NoMembers {
 
     @Override
     public void close(BrokerException reason) {}
-
-    @Override
-    public Optional<String> checkCommit(OffsetCommit.Request request, OffsetCommit.Partition element) {
-        throw notActivated();
-    }
 
     @Override
     public List<LeavingMember.Result> leave(List<LeavingMember> leaving) {

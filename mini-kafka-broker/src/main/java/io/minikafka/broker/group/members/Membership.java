@@ -52,12 +52,8 @@ public final class Membership {
 
     /** A group of these members. They keep what they own, as far as the topics still exist. */
     static Membership of(
-            String groupId,
-            AssignmentPolicy policy,
-            int epoch,
-            Collection<Member> members,
-            GroupTopics topics,
-            Cause cause) {
+            String groupId, AssignmentPolicy policy, int epoch, Collection<Member> members, GroupTopics topics) {
+        Cause cause = Cause.loaded();
         Membership membership = new Membership(
                 groupId, policy, epoch, MemberTable.EMPTY, TargetAssignment.none(cause), Optional.empty());
         for (Member member : members) {

@@ -1,7 +1,6 @@
 package io.minikafka.broker.group.model;
 
 import java.util.Optional;
-import java.util.SortedMap;
 
 /**
  * Why a group changed.
@@ -71,11 +70,6 @@ public record Cause(Kind kind, Optional<String> memberId, String detail, int pol
     /** A config that the {@code AssignmentPolicy} follows has changed. */
     public static Cause reconfigured(String detail) {
         return new Cause(Kind.ASSIGNOR_CHANGED, Optional.empty(), detail);
-    }
-
-    /** The maps have topics by name, and must differ. */
-    public static Cause topicsChanged(SortedMap<String, GroupTopic> before, SortedMap<String, GroupTopic> after) {
-        return TopicChange.cause(before, after);
     }
 
     public static Cause revoked(Member member) {

@@ -161,16 +161,8 @@ public final class GroupRecords {
         return StateRecord.tombstone(key(CLASSIC, groupId, out -> {}));
     }
 
-    public static StateRecord noMember(String groupId, String memberId) {
-        return noMember(MEMBER, groupId, memberId);
-    }
-
     public static StateRecord noMember(String type, String groupId, String memberId) {
         return StateRecord.tombstone(memberKey(type, groupId, memberId));
-    }
-
-    public static StateRecord member(String groupId, Member member) {
-        return member(MEMBER, groupId, member);
     }
 
     public static StateRecord member(String type, String groupId, Member member) {

@@ -21,7 +21,6 @@ import io.minikafka.broker.group.store.GroupLog;
 import io.minikafka.broker.group.store.GroupMemory;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.ConsumerGroupHeartbeat;
-import io.minikafka.common.api.OffsetCommit;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.Collections;
@@ -330,13 +329,7 @@ final class ShareMembers implements MembersOfKind {
         queues.close();
     }
 
-    // The requests of consumer groups get Kafka's errors.
-
-    @Override
-    public Optional<String> checkCommit(OffsetCommit.Request request, OffsetCommit.Partition element) {
-        throw type().noConsumerGroup(groupId, ErrorCode.GROUP_ID_NOT_FOUND);
-    }
-
+    /** The requests of consumer groups get Kafka's errors. */
     @Override
     public BrokerException refusal(ErrorCode code) {
         return type().noConsumerGroup(groupId, code);
