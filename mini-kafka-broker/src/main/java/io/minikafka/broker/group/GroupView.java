@@ -30,17 +30,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /** A group as requests of both protocols, metrics and the console show it. */
-public final class GroupView {
-    private final Group group;
-    private final GroupTopics topics;
-    private final LogEnds logEnds;
-
-    GroupView(Group group, GroupTopics topics, LogEnds logEnds) {
-        this.group = group;
-        this.topics = topics;
-        this.logEnds = logEnds;
-    }
-
+public record GroupView(Group group, GroupTopics topics, LogEnds logEnds) {
     /** A group that does not exist, or that is not described because of this error. */
     static DescribeGroups.Group dead(String groupId, Optional<RpcError> error) {
         return new DescribeGroups.Group(

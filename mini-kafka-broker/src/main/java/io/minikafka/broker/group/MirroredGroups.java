@@ -29,9 +29,7 @@ import java.util.stream.Stream;
  *
  * <p>Threads: as for the coordinator.
  */
-public final class MirroredGroups {
-    private final GroupCoordinator groups;
-
+public record MirroredGroups(GroupCoordinator groups) {
     /**
      * A group of this cluster, with its offsets in the topics of one mirror.
      *
@@ -43,10 +41,6 @@ public final class MirroredGroups {
             boolean isInUse,
             boolean hadMembers,
             Map<TopicPartition, GroupOffset> offsets) {}
-
-    public MirroredGroups(GroupCoordinator groups) {
-        this.groups = groups;
-    }
 
     /** The groups with offsets in these topics, for each partition of {@code __consumer_offsets} that is loaded. */
     public CompletableFuture<Map<Integer, List<String>>> list(Predicate<String> topics) {

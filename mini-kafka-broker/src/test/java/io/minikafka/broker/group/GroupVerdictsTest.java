@@ -146,6 +146,7 @@ final class GroupVerdictsTest {
                 1,
                 Cause.requested(),
                 List.of(new Rebalance.Move(ORDERS, Optional.empty(), Optional.of("next"))),
+                Map.of(),
                 Map.of()));
         drop(Cause.Kind.LEFT, "next");
         assertThat(until(400, t -> 7, t -> 9)).containsExactly("idle");
@@ -157,6 +158,7 @@ final class GroupVerdictsTest {
                 1,
                 Cause.of(kind, member, member + " left"),
                 List.of(new Rebalance.Move(ORDERS, Optional.of(member), Optional.empty())),
+                Map.of(),
                 Map.of()));
     }
 

@@ -240,7 +240,7 @@ final class PlayedConsumer {
         List<Rebalance.Move> moves = IntStream.range(0, ends.length)
                 .mapToObj(p -> new Rebalance.Move(new TopicPartition("orders", p), from, to))
                 .toList();
-        history.add(new Rebalance(nowMs(), 1, cause, moves, Map.of()));
+        history.add(new Rebalance(nowMs(), 1, cause, moves, Map.of(), Map.of()));
     }
 
     private DescribeGroups.Verdict sample() {

@@ -66,13 +66,10 @@ public record JobCounts(
         }
         CompletableFuture<Map<Key, CountJobs.Count>> all = CompletableFuture.completedFuture(new HashMap<>());
         for (Map.Entry<Integer, List<CountJobs.Backlog>> led : byLeader.entrySet()) {
-            all = all.thenCombine(ask(led.getKey(), new CountJobs.Request(led.getValue())), (found, counts) -> {
+            List<CountJobs.Backlog> asked = led.getValue();
+            all = all.thenCombine(ask(led.getKey(), new CountJobs.Request(asked)), (found, counts) -> {
                 for (int i = 0; i < counts.size(); i++) {
-                    found.put(
-                            new Key(
-                                    led.getValue().get(i).groupId,
-                                    led.getValue().get(i).partition),
-                            counts.get(i));
+                    found.put(new Key(asked.get(i).groupId, asked.get(i).partition), counts.get(i));
                 }
                 return found;
             });

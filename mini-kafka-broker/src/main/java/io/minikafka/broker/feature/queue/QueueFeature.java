@@ -240,7 +240,8 @@ public final class QueueFeature implements Feature, Supplier<Queues> {
         }
 
         OtherLeaders otherLeaders() {
-            return isCluster ? new ClusterLeaders(leaders.brokerId(), broker.metadata(), peers()) : OtherLeaders.NONE;
+            return new OtherLeaders(
+                    leaders.brokerId(), broker.metadata(), broker.lifecycle().newPeers());
         }
 
         HandlerSet peerHandlers() {

@@ -24,25 +24,14 @@ import java.util.function.Supplier;
  * BrokerException} that refuses the request.
  *
  * <p>After each event, {@link #advance} goes on to the next phase of the rebalance if nothing is missing.
+ *
+ * @param maxSize the largest number of members
+ * @param initialDelayMs how long an empty group waits for further members after the first one
+ * @param uniqueIds make member ids unique
  */
-public final class ClassicRules {
+public record ClassicRules(int maxSize, int initialDelayMs, Supplier<String> uniqueIds) {
     /** Each request to join is compared with those of all members. */
     private static final int MAX_PROTOCOLS = 20;
-
-    private final int maxSize;
-    private final long initialDelayNanos;
-    private final Supplier<String> uniqueIds;
-
-    /**
-     * @param maxSize the largest number of members
-     * @param initialDelayMs how long an empty group waits for further members after the first one
-     * @param uniqueIds make member ids unique
-     */
-    public ClassicRules(int maxSize, int initialDelayMs, Supplier<String> uniqueIds) {
-        this.maxSize = maxSize;
-        this.initialDelayNanos = TimeUnit.MILLISECONDS.toNanos(initialDelayMs);
-        this.uniqueIds = uniqueIds;
-    }
 
     /** The state after a JoinGroup request, and the id of the member that sent it. */
     public record Joining(ClassicMembers next, String memberId) {}
@@ -136,7 +125,7 @@ public final class ClassicRules {
                         now.phase());
         boolean initial = now.state() == State.PREPARING && now.phase().startNanos() - nowNanos > 0;
         if (initial) { // wait for the next one that starts at the same time
-            long later = earlier(nowNanos + initialDelayNanos, now.phase().endNanos());
+            long later = earlier(nowNanos + initialDelayNanos(), now.phase().endNanos());
             next = next.in(
                     State.PREPARING,
                     next.generation(),
@@ -200,7 +189,7 @@ public final class ClassicRules {
         }
         Set<String> awaited = new LinkedHashSet<>(now.members().keySet());
         awaited.remove(joinedId);
-        long start = now.state() == State.EMPTY ? nowNanos + initialDelayNanos : nowNanos;
+        long start = now.state() == State.EMPTY ? nowNanos + initialDelayNanos() : nowNanos;
         return now.in(State.PREPARING, now.generation(), new Phase(awaited, start, nowNanos + timeoutNanos(now)));
     }
 
@@ -210,6 +199,10 @@ public final class ClassicRules {
                 .mapToInt(ClassicMember::rebalanceTimeoutMs)
                 .max()
                 .orElse(0));
+    }
+
+    private long initialDelayNanos() {
+        return TimeUnit.MILLISECONDS.toNanos(initialDelayMs);
     }
 
     private static long earlier(long oneNanos, long otherNanos) {

@@ -15,15 +15,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The members of a consumer group, with the owners of partitions and with sums. Immutable; a change visits no other member. */
-final class MemberTable {
+record MemberTable(
+        SortedArrayMap<String, Member> members,
+        SortedArrayMap<TopicPartition, String> owners,
+        Subscriptions subscriptions,
+        long memberBytes,
+        int classicMembers) {
     static final MemberTable EMPTY =
             new MemberTable(new SortedArrayMap<>(), new SortedArrayMap<>(), Subscriptions.NONE, 0, 0);
-
-    private final SortedArrayMap<String, Member> members;
-    private final SortedArrayMap<TopicPartition, String> owners;
-    private final Subscriptions subscriptions;
-    private final long memberBytes;
-    private final int classicMembers;
 
     /**
      * The members that differ between two tables.
@@ -36,19 +35,6 @@ final class MemberTable {
         boolean isEmpty() {
             return before.isEmpty() && after.isEmpty();
         }
-    }
-
-    private MemberTable(
-            SortedArrayMap<String, Member> members,
-            SortedArrayMap<TopicPartition, String> owners,
-            Subscriptions subscriptions,
-            long memberBytes,
-            int classicMembers) {
-        this.members = members;
-        this.owners = owners;
-        this.subscriptions = subscriptions;
-        this.memberBytes = memberBytes;
-        this.classicMembers = classicMembers;
     }
 
     static Map<TopicPartition, String> ownersAmong(Collection<Member> members) {

@@ -1,28 +1,25 @@
 package io.minikafka.broker.group.model;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Describes changes of the topics that a group subscribes to. */
 public final class TopicChange {
     private TopicChange() {}
 
-    /** The first change, in the order of the topics' names, gives the kind. The detail names all changes. */
+    /** The maps have topics by name. The first change in that order gives the kind. The detail names all changes. */
     public static Cause cause(SortedMap<String, GroupTopic> before, SortedMap<String, GroupTopic> after) {
         SortedSet<String> names = new TreeSet<>(before.keySet());
         names.addAll(after.keySet());
-        Cause.Kind kind = null;
-        List<String> details = new ArrayList<>();
-        for (String name : names) {
-            Optional<Cause> one = one(name, before.get(name), after.get(name));
-            kind = kind == null && one.isPresent() ? one.get().kind() : kind;
-            one.ifPresent(change -> details.add(change.detail()));
-        }
-        return kind == null ? Cause.loaded() : new Cause(kind, Optional.empty(), String.join("; ", details));
+        List<Cause> changes = names.stream()
+                .flatMap(name -> one(name, before.get(name), after.get(name)).stream())
+                .toList();
+        String detail = changes.stream().map(Cause::detail).collect(Collectors.joining("; "));
+        return changes.isEmpty() ? Cause.loaded() : new Cause(changes.getFirst().kind(), Optional.empty(), detail);
     }
 
     private static Optional<Cause> one(String name, GroupTopic before, GroupTopic after) {

@@ -139,14 +139,16 @@ public final class GroupJournal implements EvictionQueue.Evictable {
             Cause cause,
             Map<String, Cause> departures,
             UnaryOperator<String> nameOf) {
-        Rebalance.between(ownersBefore, owners, epoch, cause, context.clock().epochMillis())
-                .map(rebalance -> rebalance.withNames(nameOf).withDepartures(departures))
-                .ifPresent(rebalance -> {
-                    history = history();
-                    history.add(rebalance);
-                    leaveQueues();
-                    context.memory().historyOfLiveGroups.put(this, EvictionQueue.ENTRY_BYTES + history.bytes());
-                    log().ownershipChanged(rebalance);
-                });
+        List<Rebalance.Move> moves = Rebalance.movesBetween(ownersBefore, owners);
+        if (moves.isEmpty()) {
+            return;
+        }
+        long nowMs = context.clock().epochMillis();
+        Rebalance rebalance = new Rebalance(nowMs, epoch, cause, moves, Rebalance.namesIn(moves, nameOf), departures);
+        history = history();
+        history.add(rebalance);
+        leaveQueues();
+        context.memory().historyOfLiveGroups.put(this, EvictionQueue.ENTRY_BYTES + history.bytes());
+        log().ownershipChanged(rebalance);
     }
 }

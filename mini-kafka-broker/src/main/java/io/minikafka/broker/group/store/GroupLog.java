@@ -3,7 +3,6 @@ package io.minikafka.broker.group.store;
 import io.minikafka.common.TopicPartition;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -65,20 +64,15 @@ public final class GroupLog {
 
     /** For example {@code orders-0..3, orders-7}. */
     static String ranges(SortedSet<TopicPartition> partitions) {
-        SortedMap<String, List<int[]>> byTopic = new TreeMap<>();
-        for (TopicPartition partition : partitions) {
-            List<int[]> ranges = byTopic.computeIfAbsent(partition.topic(), topic -> new ArrayList<>());
-            int[] last = ranges.isEmpty() ? null : ranges.get(ranges.size() - 1);
-            if (last != null && last[1] + 1 == partition.partition()) {
-                last[1]++;
-            } else {
-                ranges.add(new int[] {partition.partition(), partition.partition()});
-            }
-        }
+        List<TopicPartition> sorted = List.copyOf(partitions);
         List<String> words = new ArrayList<>();
-        for (Map.Entry<String, List<int[]>> topic : byTopic.entrySet()) {
-            for (int[] range : topic.getValue()) {
-                words.add(topic.getKey() + "-" + range[0] + (range[0] == range[1] ? "" : ".." + range[1]));
+        int first = 0;
+        for (int last = 0; last < sorted.size(); last++) {
+            TopicPartition end = sorted.get(last);
+            TopicPartition following = new TopicPartition(end.topic(), end.partition() + 1);
+            if (last + 1 == sorted.size() || !sorted.get(last + 1).equals(following)) {
+                words.add(sorted.get(first) + (first == last ? "" : ".." + end.partition()));
+                first = last + 1;
             }
         }
         return words.size() <= MAX_RANGES

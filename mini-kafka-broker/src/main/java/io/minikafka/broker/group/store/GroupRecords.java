@@ -190,7 +190,8 @@ public final class GroupRecords {
     private static void writeOwned(JsonGenerator out, Member member) throws IOException {
         SortedMap<TopicPartition, Ownership> owned = member.owned();
         SortedMap<String, Map<SameOwnership, List<Integer>>> byTopic = new TreeMap<>();
-        owned.forEach((partition, ownership) -> byTopic.computeIfAbsent(partition.topic(), topic -> new TreeMap<>())
+        owned.forEach((partition, ownership) -> byTopic.computeIfAbsent(
+                        partition.topic(), topic -> new TreeMap<>(SameOwnership.ORDER))
                 .computeIfAbsent(
                         new SameOwnership(ownership.topicId(), ownership.sinceEpoch(), ownership.assigned()),
                         alike -> new ArrayList<>())
@@ -227,16 +228,10 @@ public final class GroupRecords {
         }
     }
 
-    private record SameOwnership(String topicId, int sinceEpoch, boolean assigned)
-            implements Comparable<SameOwnership> {
-        private static final Comparator<SameOwnership> ORDER = Comparator.comparing(SameOwnership::topicId)
+    private record SameOwnership(String topicId, int sinceEpoch, boolean assigned) {
+        static final Comparator<SameOwnership> ORDER = Comparator.comparing(SameOwnership::topicId)
                 .thenComparingInt(SameOwnership::sinceEpoch)
                 .thenComparing(SameOwnership::assigned);
-
-        @Override
-        public int compareTo(SameOwnership other) {
-            return ORDER.compare(this, other);
-        }
     }
 
     private static byte[] offsetKey(String groupId, TopicPartition partition) {

@@ -39,10 +39,6 @@ public record Rebalance(
         departures = Map.copyOf(departures);
     }
 
-    public Rebalance(long timeMs, int epoch, Cause cause, List<Move> moves, Map<String, String> names) {
-        this(timeMs, epoch, cause, moves, names, Map.of());
-    }
-
     /** The estimated heap. */
     long bytes() {
         long bytes = OWN_BYTES + GroupMemory.textBytes(cause.detail()) + (long) MOVE_BYTES * moves.size();
@@ -60,35 +56,26 @@ public record Rebalance(
         return move.from().map(departures::get).orElse(cause);
     }
 
-    Rebalance withDepartures(Map<String, Cause> causes) {
-        return new Rebalance(timeMs, epoch, cause, moves, names, causes);
-    }
-
     /** The name of an owner; empty for none. */
     public Optional<String> name(Optional<String> memberId) {
         return memberId.map(id -> names.getOrDefault(id, id));
     }
 
-    /** Keeps the names, since members may leave before somebody looks. */
-    Rebalance withNames(UnaryOperator<String> nameOf) {
+    /** The names to keep, since members may leave before somebody looks. */
+    static Map<String, String> namesIn(List<Move> moves, UnaryOperator<String> nameOf) {
         Map<String, String> known = new HashMap<>();
         for (Move move : moves) {
             Stream.concat(move.from().stream(), move.to().stream())
                     .forEach(id -> known.computeIfAbsent(id, newId -> RequestChecks.oneLine(nameOf.apply(newId))));
         }
-        return new Rebalance(timeMs, epoch, cause, moves, known, departures);
+        return known;
     }
 
     /** A partition that changed its owner. An empty member id means that it had or has none. */
     public record Move(TopicPartition partition, Optional<String> from, Optional<String> to) {}
 
     /** The difference between two states, each with the owners of partitions; empty if all partitions have the same owner. */
-    static Optional<Rebalance> between(
-            Map<TopicPartition, String> before,
-            Map<TopicPartition, String> after,
-            int epoch,
-            Cause cause,
-            long timeMs) {
+    static List<Move> movesBetween(Map<TopicPartition, String> before, Map<TopicPartition, String> after) {
         List<Move> moves = new ArrayList<>();
         before.forEach((partition, owner) -> {
             Optional<String> to = Optional.ofNullable(after.get(partition));
@@ -102,6 +89,6 @@ public record Rebalance(
             }
         });
         moves.sort(Comparator.comparing(Move::partition));
-        return moves.isEmpty() ? Optional.empty() : Optional.of(new Rebalance(timeMs, epoch, cause, moves, Map.of()));
+        return moves;
     }
 }

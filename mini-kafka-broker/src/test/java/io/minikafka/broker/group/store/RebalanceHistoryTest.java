@@ -245,7 +245,8 @@ final class RebalanceHistoryTest {
         RebalanceHistory history = new RebalanceHistory();
         int half = RebalanceHistory.MAX_MOVES / 2 + 1;
         for (int i = 0; i < 3; i++) {
-            history.add(new Rebalance(i, i, Cause.of(Cause.Kind.REVOKED, "a", "a let go"), manyMoves(half), Map.of()));
+            history.add(new Rebalance(
+                    i, i, Cause.of(Cause.Kind.REVOKED, "a", "a let go"), manyMoves(half), Map.of(), Map.of()));
         }
 
         assertThat(history.latest()).extracting(Rebalance::epoch).containsExactly(2);

@@ -14,20 +14,19 @@ import java.util.Map;
 final class ConnectionWorkers {
     static final int MAX_GROUPS = 100;
 
-    private static final AttributeKey<ConnectionWorkers> KEY = AttributeKey.valueOf(ConnectionWorkers.class, "workers");
-
-    private final Map<String, Worker> byGroup = new HashMap<>();
+    private static final AttributeKey<Map<String, Worker>> BY_GROUP =
+            AttributeKey.valueOf(ConnectionWorkers.class, "workers");
 
     private ConnectionWorkers() {}
 
     /** @throws BrokerException as {@link Queues#worker}; SHARE_SESSION_LIMIT_REACHED */
     static Worker of(Client client, Queues queues, String group) {
         assert client.loop().inEventLoop();
-        Attribute<ConnectionWorkers> attribute = client.channel().attr(KEY);
+        Attribute<Map<String, Worker>> attribute = client.channel().attr(BY_GROUP);
         if (attribute.get() == null) {
-            attribute.set(new ConnectionWorkers());
+            attribute.set(new HashMap<>());
         }
-        Map<String, Worker> workers = attribute.get().byGroup;
+        Map<String, Worker> workers = attribute.get();
         if (workers.size() == MAX_GROUPS && !workers.containsKey(group)) {
             throw new BrokerException(
                     ErrorCode.SHARE_SESSION_LIMIT_REACHED,

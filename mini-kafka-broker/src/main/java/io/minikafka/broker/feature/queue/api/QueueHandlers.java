@@ -14,8 +14,9 @@ public record QueueHandlers(TopicRegistry topics, Queues queues, RecordHandlers.
     @Override
     public void addTo(Dispatcher dispatcher) {
         JsonRecords json = new JsonRecords(limits.maxAnswerBytes(), limits.responseCapacity());
+        AcknowledgeHandler acknowledgements = new AcknowledgeHandler(topics, queues);
         dispatcher
-                .with(ApiMethod.RECEIVE, new ReceiveHandler(topics, queues, json, dispatcher))
-                .with(ApiMethod.ACKNOWLEDGE, new AcknowledgeHandler(topics, queues));
+                .with(ApiMethod.RECEIVE, new ReceiveHandler(topics, queues, json, dispatcher, acknowledgements))
+                .with(ApiMethod.ACKNOWLEDGE, acknowledgements);
     }
 }

@@ -34,21 +34,13 @@ import java.util.concurrent.TimeUnit;
  * {@code receive}: locks records in the partitions that this broker leads. Record batches leave without a copy. Making records in
  * JSON takes long, so that is {@link Offload}.
  */
-final class ReceiveHandler implements Handler<Receive.Request, Receive.Result> {
-    private final TopicRegistry topics;
-    private final Queues queues;
-    private final JsonRecords json;
-    private final Dispatcher dispatcher;
-    private final AcknowledgeHandler acknowledgements;
-
-    ReceiveHandler(TopicRegistry topics, Queues queues, JsonRecords json, Dispatcher dispatcher) {
-        this.topics = topics;
-        this.queues = queues;
-        this.json = json;
-        this.dispatcher = dispatcher;
-        this.acknowledgements = new AcknowledgeHandler(topics, queues);
-    }
-
+record ReceiveHandler(
+        TopicRegistry topics,
+        Queues queues,
+        JsonRecords json,
+        Dispatcher dispatcher,
+        AcknowledgeHandler acknowledgements)
+        implements Handler<Receive.Request, Receive.Result> {
     @Override
     public void handle(Receive.Request request, Exchange<Receive.Result> exchange) {
         Client client = exchange.client();

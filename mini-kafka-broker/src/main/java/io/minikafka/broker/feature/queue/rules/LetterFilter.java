@@ -20,23 +20,11 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** The conditions of a selection on the content of dead letters. It fails rather than guess. */
-final class LetterFilter {
+record LetterFilter(QueueCalls calls, LetterTopic topic, SettleDeadLetters.Selection selection) {
     /** The limits of one request for decoding. */
     private static final int DECODED_RECORDS = 200;
 
     private static final int DECODED_BYTES = 128 << 10;
-
-    private final QueueCalls calls;
-    private final LetterTopic topic;
-    private final SettleDeadLetters.Selection selection;
-    private final Optional<byte[]> bytes;
-
-    LetterFilter(QueueCalls calls, LetterTopic topic, SettleDeadLetters.Selection selection) {
-        this.calls = calls;
-        this.topic = topic;
-        this.selection = selection;
-        this.bytes = selection.filter.map(text -> text.getBytes(StandardCharsets.UTF_8));
-    }
 
     /** An empty condition, as from a variable that is not set, would select all dead letters. */
     static void check(SettleDeadLetters.Selection selection) {
@@ -52,6 +40,7 @@ final class LetterFilter {
 
     /** Returns the test for these dead letters, which are in the order of their offsets. */
     Predicate<Letter> among(int partition, List<Letter> letters) {
+        Optional<byte[]> bytes = selection.filter.map(text -> text.getBytes(StandardCharsets.UTF_8));
         Predicate<Letter> hasBytes = letter -> bytes.map(letter::contains).orElse(true);
         if (letters.isEmpty() || (selection.search.isEmpty() && selection.where.isEmpty())) {
             return hasBytes;

@@ -24,19 +24,12 @@ import java.util.List;
 import java.util.Optional;
 
 /** Kafka's APIs for streams groups. */
-public final class StreamsGroupApi {
-    private final StreamsGroups groups;
-    private final Dispatcher dispatcher;
-    private final boolean isEnabled;
-
-    private StreamsGroupApi(FeatureContext broker) {
-        this.groups = new StreamsGroups(broker.groups());
-        this.dispatcher = broker.dispatcher();
-        this.isEnabled = broker.config().offersStreamsProtocol();
-    }
-
+public record StreamsGroupApi(StreamsGroups groups, Dispatcher dispatcher, boolean isEnabled) {
     public static void addTo(KafkaHandlers handlers, FeatureContext broker) {
-        StreamsGroupApi api = new StreamsGroupApi(broker);
+        StreamsGroupApi api = new StreamsGroupApi(
+                new StreamsGroups(broker.groups()),
+                broker.dispatcher(),
+                broker.config().offersStreamsProtocol());
         handlers.with(
                         KafkaApi.STREAMS_GROUP_HEARTBEAT,
                         StreamsGroupHeartbeatRequest::new,
