@@ -3,6 +3,7 @@ package io.minikafka.broker.tool;
 import io.minikafka.broker.log.recovery.LogRepair;
 import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.storage.FileSystem;
+import io.minikafka.broker.storage.FolderOwner;
 import io.minikafka.broker.tool.dump.BrokerLock;
 import io.minikafka.common.text.StandardStreams;
 import java.io.IOException;
@@ -107,13 +108,8 @@ public final class AcceptLoss {
     }
 
     private static void repair(Path partition, PrintStream out) throws IOException {
-        FileSystem files = FileSystem.local();
-        List<String> changes = new LogRepair(files, partition).run();
-        for (Path file : files.list(partition)) {
-            if (!Files.getOwner(file).equals(Files.getOwner(partition))) {
-                Files.setOwner(file, Files.getOwner(partition)); // the administrator may be root, and the broker not
-            }
-        }
+        List<String> changes = new LogRepair(FileSystem.local(), partition).run();
+        FolderOwner.takeOver(partition);
         changes.forEach(out::println);
         out.println(
                 changes.isEmpty()

@@ -9,6 +9,7 @@ import io.minikafka.broker.metadata.QuorumLog;
 import io.minikafka.broker.metadata.StandaloneImage;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.FileSystem;
+import io.minikafka.broker.storage.FolderOwner;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.error.BrokerException;
@@ -16,7 +17,6 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.UserPrincipal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -109,12 +109,7 @@ public final class LeaveCluster {
             folder.markClean();
             folder.listFiles();
         }
-        UserPrincipal owner = Files.getOwner(folder.path());
-        for (Path file : folder.files().list(folder.path())) {
-            if (!Files.getOwner(file).equals(owner)) { // the administrator may be root, and the broker not
-                Files.setOwner(file, owner);
-            }
-        }
+        FolderOwner.takeOver(folder.path());
         return status;
     }
 

@@ -2,6 +2,7 @@ package io.minikafka.broker.tool;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -79,6 +80,21 @@ final class AcceptLossTest {
 
         assertThat(err.toString(UTF_8)).contains("--yes");
         assertUnchanged();
+    }
+
+    @Test
+    void rootGivesItsFilesToTheBrokersUserButNotWhatALinkPointsTo(@TempDir Path elsewhere) throws IOException {
+        assumeTrue(System.getProperty("user.name").equals("root"), "only root can give files away");
+        Path secret = Files.createFile(elsewhere.resolve("secret"));
+        Files.createSymbolicLink(segment.resolveSibling("file"), secret);
+        Files.createSymbolicLink(segment.resolveSibling("folder"), elsewhere);
+        Files.setAttribute(segment.getParent(), "unix:uid", 4711);
+
+        assertThat(run(typed(""), "--yes")).isZero();
+
+        assertThat(Files.getAttribute(segment, "unix:uid")).isEqualTo(4711);
+        assertThat(Files.getAttribute(secret, "unix:uid")).isEqualTo(0);
+        assertThat(Files.getAttribute(elsewhere, "unix:uid")).isEqualTo(0);
     }
 
     private void assertUnchanged() {

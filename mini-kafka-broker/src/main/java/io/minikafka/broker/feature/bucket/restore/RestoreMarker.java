@@ -1,13 +1,11 @@
 package io.minikafka.broker.feature.bucket.restore;
 
 import io.minikafka.broker.feature.bucket.BucketFeature;
-import io.minikafka.broker.feature.bucket.BucketFile;
 import io.minikafka.broker.storage.FileSystem;
+import io.minikafka.broker.storage.FolderOwner;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.UserPrincipal;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -75,23 +73,8 @@ final class RestoreMarker {
 
     /** If the administrator is root, all files first get the owner of the directory, as whom the broker runs. */
     void remove() throws IOException {
-        UserPrincipal owner = Files.getOwner(directory);
-        UserPrincipal self = Files.getOwner(Files.exists(file) ? file : directory.resolve(BucketFile.NAME));
-        if (self.getName().equals("root") && !self.equals(owner)) {
-            giveAway(directory, owner);
-        }
+        FolderOwner.takeOver(directory);
         files.delete(file);
         files.syncFolder(directory);
-    }
-
-    private void giveAway(Path parent, UserPrincipal owner) throws IOException {
-        for (Path path : files.list(parent)) {
-            if (!Files.isSymbolicLink(path) && !path.endsWith("lost+found")) {
-                Files.setOwner(path, owner);
-                if (Files.isDirectory(path)) {
-                    giveAway(path, owner);
-                }
-            }
-        }
     }
 }
