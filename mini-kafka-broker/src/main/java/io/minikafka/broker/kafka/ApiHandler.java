@@ -1,8 +1,8 @@
 package io.minikafka.broker.kafka;
 
 import io.minikafka.common.error.BrokerException;
-import io.minikafka.wire.WireReader;
-import io.minikafka.wire.WireWriter;
+import io.minikafka.wire.BrokerResponse;
+import io.minikafka.wire.ServedApi;
 
 /**
  * Serves one API.
@@ -10,28 +10,17 @@ import io.minikafka.wire.WireWriter;
  * @param reader reads a request
  * @param handler serves it, on the client's event loop and without waiting
  * @param failure makes the answer to a request that failed as a whole
- * @param writer writes an answer
  */
-record ApiHandler<Q, R>(
-        KafkaApi api, Reader<Q> reader, Handler<Q, R> handler, Failure<Q, R> failure, Writer<R> writer) {
+record ApiHandler<Q, R extends BrokerResponse>(
+        KafkaApi api, ServedApi.Reader<Q> reader, Handler<Q, R> handler, Failure<Q, R> failure) {
     @FunctionalInterface
-    public interface Reader<Q> {
-        Q read(WireReader in, int version);
-    }
-
-    @FunctionalInterface
-    public interface Handler<Q, R> {
+    public interface Handler<Q, R extends BrokerResponse> {
         void handle(Q request, KafkaCall<R> call);
     }
 
     @FunctionalInterface
-    public interface Failure<Q, R> {
+    public interface Failure<Q, R extends BrokerResponse> {
         /** {@link KafkaCall#code} gives the code for {@code failure}. */
         R answer(Q request, KafkaCall<R> call, BrokerException failure);
-    }
-
-    @FunctionalInterface
-    public interface Writer<R> {
-        void write(R answer, WireWriter out, int version);
     }
 }

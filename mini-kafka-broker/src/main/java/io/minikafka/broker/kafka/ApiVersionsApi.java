@@ -50,12 +50,10 @@ public record ApiVersionsApi(int brokerId) {
     private static final int NO_NODE = -1;
 
     public void addTo(KafkaHandlers handlers) {
-        handlers.with(
-                KafkaApi.API_VERSIONS,
-                ApiVersionsRequest::new,
+        handlers.add(
+                ApiVersionsRequest.API,
                 this::apiVersions,
-                (request, call, failure) -> offer(failure.code(), call.client().scope()),
-                ApiVersionsResponse::write);
+                (request, call, failure) -> offer(failure.code(), call.client().scope()));
     }
 
     private void apiVersions(ApiVersionsRequest request, KafkaCall<ApiVersionsResponse> call) {

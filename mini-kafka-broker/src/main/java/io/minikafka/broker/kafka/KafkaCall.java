@@ -16,6 +16,7 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.CurrentLeader;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.RpcError;
+import io.minikafka.wire.BrokerResponse;
 import io.minikafka.wire.MalformedMessageException;
 import io.minikafka.wire.WireReader;
 import io.minikafka.wire.WithError;
@@ -39,7 +40,7 @@ import org.slf4j.LoggerFactory;
  * <p>Threads: the client's event loop. {@link #reply}, {@link #replyWith}, {@link #ask} and {@link #fail} are for any
  * thread, and so is {@link #code} while one thread makes the answer.
  */
-public final class KafkaCall<R> implements Responder<R> {
+public final class KafkaCall<R extends BrokerResponse> implements Responder<R> {
     private static final Logger LOG = LoggerFactory.getLogger(KafkaCall.class);
 
     /** Requests without records take several times their size in the heap. */
@@ -48,7 +49,6 @@ public final class KafkaCall<R> implements Responder<R> {
     private final KafkaConnection connection;
     private final RequestHead head;
     private final AnswerQueue.Turn turn;
-    private final ApiHandler.Writer<R> writer;
     private Function<BrokerException, R> failureAnswer; // null until the request is read
     private Exchange<R> exchange; // null until the request is served
     private ByteBuf written; // the answer, if it was not made on the event loop; otherwise null
@@ -58,11 +58,10 @@ public final class KafkaCall<R> implements Responder<R> {
     /** With {@code acks=0} the client wants no answer. If the request fails, its connection is closed. */
     private boolean silent;
 
-    KafkaCall(KafkaConnection connection, RequestHead head, AnswerQueue.Turn turn, ApiHandler.Writer<R> writer) {
+    KafkaCall(KafkaConnection connection, RequestHead head, AnswerQueue.Turn turn) {
         this.connection = connection;
         this.head = head;
         this.turn = turn;
-        this.writer = writer;
     }
 
     /** The leader that a failure names, with its address for this client. On any thread. */
@@ -143,7 +142,7 @@ public final class KafkaCall<R> implements Responder<R> {
 
     /** The same request with another exchange. */
     private KafkaCall<R> answering(Exchange<R> other) {
-        KafkaCall<R> call = new KafkaCall<>(connection, head, turn, writer);
+        KafkaCall<R> call = new KafkaCall<>(connection, head, turn);
         call.clientId = clientId;
         call.exchange = other;
         return call;
@@ -294,7 +293,7 @@ public final class KafkaCall<R> implements Responder<R> {
     /** What another thread answers is often large, so that it writes the answer, too. */
     private R written(R answer) {
         if (!client().channel().eventLoop().inEventLoop()) {
-            written = KafkaConnection.write(head, writer, answer);
+            written = KafkaConnection.write(head, answer);
         }
         return answer;
     }
@@ -312,14 +311,12 @@ public final class KafkaCall<R> implements Responder<R> {
             RequestLog.response(client().channel(), head.title() + RedactedJson.of(new MessageJson(answer)));
         }
         if (written == null && !silent && regions.isEmpty() && turn.hasToWait()) {
-            written = KafkaConnection.write(head, writer, answer); // which takes less memory than its objects
+            written = KafkaConnection.write(head, answer); // which takes less memory than its objects
         }
         if (written != null) {
             turn.answer(written.readableBytes(), () -> connection.send(written));
         } else if (!silent) {
-            turn.answer(
-                    turn.hasToWait() ? bytesInMemory(regions) : 0,
-                    () -> connection.send(head, writer, answer, regions));
+            turn.answer(turn.hasToWait() ? bytesInMemory(regions) : 0, () -> connection.send(head, answer, regions));
         } else if (firstError.isEmpty()) {
             turn.answer(connection::sendNothing);
         } else {

@@ -16,6 +16,7 @@ import io.minikafka.broker.request.RequestLog;
 import io.minikafka.broker.request.WhenServed;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.wire.BrokerResponse;
 import io.minikafka.wire.WireWriter;
 import io.minikafka.wire.message.ApiVersionsResponse;
 import io.netty.buffer.ByteBuf;
@@ -168,7 +169,7 @@ public final class KafkaConnection implements FrameService<ByteBuf> {
             logRefusal(head, "UNSUPPORTED_VERSION");
             RequestHead oldest = new RequestHead(head.apiKey(), 0, head.correlationId());
             ApiVersionsResponse offer = ApiVersionsApi.offer(ErrorCode.UNSUPPORTED_VERSION, client.scope());
-            turn.answer(() -> send(oldest, ApiVersionsResponse::write, offer, List.of()));
+            turn.answer(() -> send(oldest, offer, List.of()));
         } else if (isWithheld) {
             turn.answer(() -> disconnect(head, ListenerScope.refusal("it")));
         } else {
@@ -182,7 +183,8 @@ public final class KafkaConnection implements FrameService<ByteBuf> {
     }
 
     /** Has another thread read the request. */
-    private <Q, R> void serveLarge(ApiHandler<Q, R> handler, RequestHead head, AnswerQueue.Turn turn, ByteBuf frame) {
+    private <Q, R extends BrokerResponse> void serveLarge(
+            ApiHandler<Q, R> handler, RequestHead head, AnswerQueue.Turn turn, ByteBuf frame) {
         int leastBytes = handler.api().kind == RequestKind.LISTING ? LISTING_BYTES : 0;
         int bytes = Math.max(frame.readableBytes(), leastBytes);
         dispatcher().offload().read(client, bytes, handler.api().maxElements(), () -> {
@@ -205,9 +207,9 @@ public final class KafkaConnection implements FrameService<ByteBuf> {
     }
 
     /** @param early gives the request if it was read before; otherwise null */
-    private <Q, R> void serve(
+    private <Q, R extends BrokerResponse> void serve(
             ApiHandler<Q, R> handler, RequestHead head, AnswerQueue.Turn turn, ByteBuf frame, Supplier<Q> early) {
-        KafkaCall<R> call = new KafkaCall<>(this, head, turn, handler.writer());
+        KafkaCall<R> call = new KafkaCall<>(this, head, turn);
         dispatcher().serve(client, handlers.stats(handler.api()), frame, call, exchange -> {
             clientId.read(frame);
             nameClient();
@@ -262,14 +264,14 @@ public final class KafkaConnection implements FrameService<ByteBuf> {
     }
 
     /** Answers one request. Takes over the regions. */
-    <R> void send(RequestHead head, ApiHandler.Writer<R> writer, R answer, List<LogRegion> regions) {
+    void send(RequestHead head, BrokerResponse answer, List<LogRegion> regions) {
         flow.answer(to -> AnswerWriter.write(
-                to, regions, (allocator, recordBytes) -> write(allocator, recordBytes, head, writer, answer)));
+                to, regions, (allocator, recordBytes) -> write(allocator, recordBytes, head, answer)));
     }
 
     /** Writes an answer without records, on any thread. If it is not sent, nobody has to release it. */
-    static <R> ByteBuf write(RequestHead head, ApiHandler.Writer<R> writer, R answer) {
-        return write(HEAP, 0, head, writer, answer).bytes();
+    static ByteBuf write(RequestHead head, BrokerResponse answer) {
+        return write(HEAP, 0, head, answer).bytes();
     }
 
     /** Answers one request with what was written before. */
@@ -278,8 +280,8 @@ public final class KafkaConnection implements FrameService<ByteBuf> {
                 AnswerWriter.write(to, List.of(), (allocator, recordBytes) -> AnswerWriter.Frame.before(written)));
     }
 
-    private static <R> AnswerWriter.Frame write(
-            ByteBufAllocator allocator, long recordBytes, RequestHead head, ApiHandler.Writer<R> writer, R answer) {
+    private static AnswerWriter.Frame write(
+            ByteBufAllocator allocator, long recordBytes, RequestHead head, BrokerResponse answer) {
         ByteBuf out = allocator.buffer(256);
         try {
             out.writeInt(0).writeInt(head.correlationId());
@@ -287,7 +289,7 @@ public final class KafkaConnection implements FrameService<ByteBuf> {
                 out.writeByte(0);
             }
             WireWriter wire = new WireWriter(out);
-            writer.write(answer, wire, head.version());
+            answer.write(wire, head.version());
             out.setInt(0, Math.toIntExact(out.readableBytes() - Integer.BYTES + recordBytes));
             List<WireWriter.Cut> cuts = wire.cuts();
             return new AnswerWriter.Frame(out, region -> cuts.get(region).position());

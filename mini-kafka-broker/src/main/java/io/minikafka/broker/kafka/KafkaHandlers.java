@@ -3,12 +3,16 @@ package io.minikafka.broker.kafka;
 import io.minikafka.broker.health.OncePerMinute;
 import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.stats.RequestStats;
+import io.minikafka.wire.BrokerResponse;
+import io.minikafka.wire.ServedApi;
+import io.minikafka.wire.WithError;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * One handler for each API. Those of features are created when the first of their requests comes.
@@ -32,14 +36,17 @@ public final class KafkaHandlers {
         }
     }
 
-    public <Q, R> KafkaHandlers with(
-            KafkaApi api,
-            ApiHandler.Reader<Q> reader,
-            ApiHandler.Handler<Q, R> handler,
-            ApiHandler.Failure<Q, R> failure,
-            ApiHandler.Writer<R> writer) {
-        handlers.put(api, new ApiHandler<>(api, reader, handler, failure, writer));
-        return this;
+    public <Q, R extends BrokerResponse> void add(
+            ServedApi<Q, R> served, ApiHandler.Handler<Q, R> handler, ApiHandler.Failure<Q, R> failure) {
+        KafkaApi api = KafkaApi.of(served.key());
+        handlers.put(api, new ApiHandler<>(api, served.reader(), handler, failure));
+    }
+
+    /** For an API whose response to a failed request has nothing but the error. */
+    public <Q, R extends BrokerResponse & WithError> void add(
+            ServedApi<Q, R> served, ApiHandler.Handler<Q, R> handler) {
+        Supplier<R> empty = served.emptyResponse();
+        add(served, handler, (request, call, failure) -> call.setError(empty.get(), failure));
     }
 
     /** The first request for one of {@code apis} runs {@code add}, which has to add the handlers of all of them. */

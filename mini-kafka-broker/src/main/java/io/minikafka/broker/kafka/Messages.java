@@ -1,7 +1,6 @@
 package io.minikafka.broker.kafka;
 
 import io.minikafka.common.TopicPartition;
-import io.minikafka.wire.WithError;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -55,10 +54,5 @@ public final class Messages {
         return elements.stream()
                 .collect(Collectors.groupingBy(
                         partition.andThen(TopicPartition::topic), LinkedHashMap::new, Collectors.toList()));
-    }
-
-    /** Answers a failed request with a response that has nothing but the error. */
-    public static <Q, R extends WithError> ApiHandler.Failure<Q, R> onlyError(Supplier<R> empty) {
-        return (request, call, failure) -> call.setError(empty.get(), failure);
     }
 }

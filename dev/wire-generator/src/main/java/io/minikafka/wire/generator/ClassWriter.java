@@ -22,6 +22,9 @@ final class ClassWriter {
         } else {
             writer.out.line("public final class " + message.name + writer.interfaceOf(message.root) + " {");
         }
+        if (message.isServedRequest()) {
+            writer.servedApi();
+        }
         writer.members(message.root);
         writer.nestedClassesOf(message.root);
         for (StructSpec struct : message.commonStructs) {
@@ -58,6 +61,13 @@ final class ClassWriter {
         out.line("public int throttleTimeMs(" + response.name + " response) {");
         out.line("return " + (throttles ? "response.throttleTimeMs;" : "0;"));
         out.line("}");
+        out.emptyLine();
+    }
+
+    private void servedApi() {
+        out.line("public static final ServedApi<%1$sRequest, %1$sResponse> API =".formatted(message.apiName()));
+        out.line("        new ServedApi<>(%2$d, %1$sRequest::new, %1$sResponse::new);"
+                .formatted(message.apiName(), message.apiKey));
         out.emptyLine();
     }
 
@@ -103,6 +113,9 @@ final class ClassWriter {
     }
 
     private String interfaceOf(StructSpec struct) {
+        if (message.isServedResponse() && struct.equals(message.root)) {
+            return takesError(struct) ? " implements BrokerResponse, WithError" : " implements BrokerResponse";
+        }
         return takesError(struct) ? " implements WithError" : "";
     }
 

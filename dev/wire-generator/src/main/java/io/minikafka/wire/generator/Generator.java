@@ -72,7 +72,7 @@ public final class Generator {
             if (apiKeys.contains(key) || names.contains(spec.name)) {
                 sources.put(spec.name + ".java", ClassWriter.sourceOf(spec, specs));
                 missing.removeAll(Set.of(key, spec.name));
-                if (spec.apiKey >= 0 && spec.isRead && spec.side == Side.BROKER) {
+                if (spec.isServedRequest()) {
                     requests.add(spec);
                 }
             }

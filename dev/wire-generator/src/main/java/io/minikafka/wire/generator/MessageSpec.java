@@ -56,6 +56,14 @@ final class MessageSpec {
         return new MessageSpec(JSON.readTree(Files.readString(file)), side);
     }
 
+    boolean isServedRequest() {
+        return apiKey >= 0 && side == Side.BROKER && isRead;
+    }
+
+    boolean isServedResponse() {
+        return apiKey >= 0 && side == Side.BROKER && isWritten;
+    }
+
     /** Of a request: the name of its API. */
     String apiName() {
         return name.substring(0, name.length() - "Request".length());

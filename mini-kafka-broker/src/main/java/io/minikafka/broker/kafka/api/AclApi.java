@@ -1,10 +1,8 @@
 package io.minikafka.broker.kafka.api;
 
 import static io.minikafka.broker.kafka.Messages.each;
-import static io.minikafka.broker.kafka.Messages.onlyError;
 import static java.util.stream.Collectors.groupingBy;
 
-import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaHandlers;
 import io.minikafka.broker.security.AclCheck;
@@ -50,33 +48,19 @@ final class AclApi {
     private AclApi() {}
 
     static void addTo(KafkaHandlers handlers) {
-        handlers.with(
-                        KafkaApi.DESCRIBE_ACLS,
-                        DescribeAclsRequest::new,
-                        (request, call) -> {
-                            call.client()
-                                    .access()
-                                    .requireCluster(AclOperation.DESCRIBE); // before it is told what is wrong
-                            call.ask(
-                                    ApiMethod.DESCRIBE_ACLS,
-                                    new DescribeAcls.Request(filter(request)),
-                                    found -> described(found.acls));
-                        },
-                        onlyError(DescribeAclsResponse::new),
-                        DescribeAclsResponse::write)
-                .with(
-                        KafkaApi.CREATE_ACLS,
-                        CreateAclsRequest::new,
-                        AclApi::create,
-                        (request, call, failure) -> created(call, Elements.refused(request.creations, failure)),
-                        CreateAclsResponse::write)
-                .with(
-                        KafkaApi.DELETE_ACLS,
-                        DeleteAclsRequest::new,
-                        AclApi::delete,
-                        (request, call, failure) ->
-                                deleted(call, Elements.refused(request.filters, failure), List.of()),
-                        DeleteAclsResponse::write);
+        handlers.add(DescribeAclsRequest.API, (request, call) -> {
+            call.client().access().requireCluster(AclOperation.DESCRIBE); // before it is told what is wrong
+            call.ask(
+                    ApiMethod.DESCRIBE_ACLS, new DescribeAcls.Request(filter(request)), found -> described(found.acls));
+        });
+        handlers.add(
+                CreateAclsRequest.API,
+                AclApi::create,
+                (request, call, failure) -> created(call, Elements.refused(request.creations, failure)));
+        handlers.add(
+                DeleteAclsRequest.API,
+                AclApi::delete,
+                (request, call, failure) -> deleted(call, Elements.refused(request.filters, failure), List.of()));
     }
 
     private static DescribeAclsResponse described(List<Acl> acls) {

@@ -1,7 +1,6 @@
 package io.minikafka.broker.kafka.api;
 
 import io.minikafka.broker.connection.Cost;
-import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaHandlers;
 import io.minikafka.broker.security.Access;
@@ -14,6 +13,7 @@ import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.NamedOutcome;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.wire.BrokerResponse;
 import io.minikafka.wire.message.AlterConfigsRequest;
 import io.minikafka.wire.message.AlterConfigsResponse;
 import io.minikafka.wire.message.IncrementalAlterConfigsRequest;
@@ -29,22 +29,14 @@ import java.util.function.Function;
 /** AlterConfigs, which replaces all configs of a topic, broker or group, and IncrementalAlterConfigs, which changes some. */
 record AlterConfigsApi(ConfigViews configs, String brokerId) {
     void addTo(KafkaHandlers handlers) {
-        handlers.with(
-                        KafkaApi.ALTER_CONFIGS,
-                        AlterConfigsRequest::new,
-                        (request, call) ->
-                                call.run(Cost.ofTopics(request.resources.size()), () -> alter(request, call)),
-                        (request, call, failure) ->
-                                answer(Elements.refused(request.resources, failure), List.of(), call),
-                        AlterConfigsResponse::write)
-                .with(
-                        KafkaApi.INCREMENTAL_ALTER_CONFIGS,
-                        IncrementalAlterConfigsRequest::new,
-                        (request, call) ->
-                                call.run(Cost.ofTopics(request.resources.size()), () -> alterSome(request, call)),
-                        (request, call, failure) ->
-                                someAnswer(Elements.refused(request.resources, failure), List.of(), call),
-                        IncrementalAlterConfigsResponse::write);
+        handlers.add(
+                AlterConfigsRequest.API,
+                (request, call) -> call.run(Cost.ofTopics(request.resources.size()), () -> alter(request, call)),
+                (request, call, failure) -> answer(Elements.refused(request.resources, failure), List.of(), call));
+        handlers.add(
+                IncrementalAlterConfigsRequest.API,
+                (request, call) -> call.run(Cost.ofTopics(request.resources.size()), () -> alterSome(request, call)),
+                (request, call, failure) -> someAnswer(Elements.refused(request.resources, failure), List.of(), call));
     }
 
     private void alter(AlterConfigsRequest request, KafkaCall<AlterConfigsResponse> call) {
@@ -92,7 +84,7 @@ record AlterConfigsApi(ConfigViews configs, String brokerId) {
     }
 
     /** @param answer gets the outcomes in the order of {@code edits} */
-    private static <R> void ask(
+    private static <R extends BrokerResponse> void ask(
             KafkaCall<R> call, List<ConfigEdits> edits, boolean validateOnly, Function<List<NamedOutcome>, R> answer) {
         AlterConfigs.Request request = new AlterConfigs.Request(
                 select(edits, ConfigCodes.TOPIC, ConfigEdits::toTopicOrGroup),

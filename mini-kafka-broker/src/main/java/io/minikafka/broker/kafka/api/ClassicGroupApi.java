@@ -1,7 +1,6 @@
 package io.minikafka.broker.kafka.api;
 
 import static io.minikafka.broker.kafka.Messages.each;
-import static io.minikafka.broker.kafka.Messages.onlyError;
 
 import io.minikafka.broker.group.GroupCoordinator;
 import io.minikafka.broker.group.classic.Bytes;
@@ -14,7 +13,6 @@ import io.minikafka.broker.group.classic.MemberIdentity;
 import io.minikafka.broker.group.classic.Protocol;
 import io.minikafka.broker.group.classic.SyncGroup;
 import io.minikafka.broker.group.classic.SyncedGroup;
-import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaErrors;
 import io.minikafka.broker.kafka.KafkaHandlers;
@@ -53,30 +51,10 @@ record ClassicGroupApi(GroupCoordinator groups) {
     private static final String JAVA_CLIENT = "apache-kafka-java";
 
     void addTo(KafkaHandlers handlers) {
-        handlers.with(
-                        KafkaApi.JOIN_GROUP,
-                        JoinGroupRequest::new,
-                        this::join,
-                        ClassicGroupApi::notJoined,
-                        JoinGroupResponse::write)
-                .with(
-                        KafkaApi.SYNC_GROUP,
-                        SyncGroupRequest::new,
-                        this::sync,
-                        onlyError(SyncGroupResponse::new),
-                        SyncGroupResponse::write)
-                .with(
-                        KafkaApi.HEARTBEAT,
-                        HeartbeatRequest::new,
-                        this::heartbeat,
-                        onlyError(HeartbeatResponse::new),
-                        HeartbeatResponse::write)
-                .with(
-                        KafkaApi.LEAVE_GROUP,
-                        LeaveGroupRequest::new,
-                        this::leave,
-                        onlyError(LeaveGroupResponse::new),
-                        LeaveGroupResponse::write);
+        handlers.add(JoinGroupRequest.API, this::join, ClassicGroupApi::notJoined);
+        handlers.add(SyncGroupRequest.API, this::sync);
+        handlers.add(HeartbeatRequest.API, this::heartbeat);
+        handlers.add(LeaveGroupRequest.API, this::leave);
     }
 
     private void join(JoinGroupRequest request, KafkaCall<JoinGroupResponse> call) {

@@ -1,12 +1,10 @@
 package io.minikafka.broker.kafka.api;
 
 import static io.minikafka.broker.kafka.Messages.each;
-import static io.minikafka.broker.kafka.Messages.onlyError;
 import static java.util.stream.Collectors.flatMapping;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toSet;
 
-import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaHandlers;
 import io.minikafka.broker.request.BrokerAddresses;
@@ -37,18 +35,8 @@ record ClusterApi(BrokerAddresses addresses) {
     private static final int CONTROLLERS = 2;
 
     void addTo(KafkaHandlers handlers) {
-        handlers.with(
-                        KafkaApi.DESCRIBE_CLUSTER,
-                        DescribeClusterRequest::new,
-                        this::describeCluster,
-                        onlyError(DescribeClusterResponse::new),
-                        DescribeClusterResponse::write)
-                .with(
-                        KafkaApi.LIST_PARTITION_REASSIGNMENTS,
-                        ListPartitionReassignmentsRequest::new,
-                        ClusterApi::listReassignments,
-                        onlyError(ListPartitionReassignmentsResponse::new),
-                        ListPartitionReassignmentsResponse::write);
+        handlers.add(DescribeClusterRequest.API, this::describeCluster);
+        handlers.add(ListPartitionReassignmentsRequest.API, ClusterApi::listReassignments);
     }
 
     private void describeCluster(DescribeClusterRequest request, KafkaCall<DescribeClusterResponse> call) {

@@ -2,10 +2,8 @@ package io.minikafka.broker.kafka.api;
 
 import static io.minikafka.broker.kafka.Messages.byTopic;
 import static io.minikafka.broker.kafka.Messages.each;
-import static io.minikafka.broker.kafka.Messages.onlyError;
 import static io.minikafka.broker.kafka.Messages.partitions;
 
-import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaHandlers;
 import io.minikafka.common.TopicPartition;
@@ -36,27 +34,14 @@ final class ClusterChangesApi {
     private ClusterChangesApi() {}
 
     static void addTo(KafkaHandlers handlers) {
-        handlers.with(
-                        KafkaApi.ELECT_LEADERS,
-                        ElectLeadersRequest::new,
-                        ClusterChangesApi::elect,
-                        ClusterChangesApi::notElected,
-                        ElectLeadersResponse::write)
-                .with(
-                        KafkaApi.ALTER_PARTITION_REASSIGNMENTS,
-                        AlterPartitionReassignmentsRequest::new,
-                        ClusterChangesApi::reassign,
-                        onlyError(AlterPartitionReassignmentsResponse::new),
-                        AlterPartitionReassignmentsResponse::write)
-                .with(
-                        KafkaApi.UNREGISTER_BROKER,
-                        UnregisterBrokerRequest::new,
-                        (request, call) -> call.ask(
-                                ApiMethod.REMOVE_BROKER,
-                                new RemoveBroker.Request(request.brokerId).withRequireOtherCopies(true),
-                                removed -> new UnregisterBrokerResponse()),
-                        onlyError(UnregisterBrokerResponse::new),
-                        UnregisterBrokerResponse::write);
+        handlers.add(ElectLeadersRequest.API, ClusterChangesApi::elect, ClusterChangesApi::notElected);
+        handlers.add(AlterPartitionReassignmentsRequest.API, ClusterChangesApi::reassign);
+        handlers.add(
+                UnregisterBrokerRequest.API,
+                (request, call) -> call.ask(
+                        ApiMethod.REMOVE_BROKER,
+                        new RemoveBroker.Request(request.brokerId).withRequireOtherCopies(true),
+                        removed -> new UnregisterBrokerResponse()));
     }
 
     private static void elect(ElectLeadersRequest request, KafkaCall<ElectLeadersResponse> call) {

@@ -1,8 +1,5 @@
 package io.minikafka.broker.kafka.api;
 
-import static io.minikafka.broker.kafka.Messages.onlyError;
-
-import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaHandlers;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.TopicRegistry;
@@ -16,13 +13,10 @@ import java.util.ArrayList;
 /** ListConfigResources: lists what has configs, which are the topics, some groups, this broker and its loggers. */
 record ConfigResourcesApi(TopicRegistry registry, ConfigViews configs, int brokerId) {
     void addTo(KafkaHandlers handlers) {
-        handlers.with(
-                KafkaApi.LIST_CONFIG_RESOURCES,
-                ListConfigResourcesRequest::new,
+        handlers.add(
+                ListConfigResourcesRequest.API,
                 (request, call) -> call.reply(resources(
-                        call.client().access().ofCluster(AclOperation.DESCRIBE_CONFIGS), request, call.version())),
-                onlyError(ListConfigResourcesResponse::new),
-                ListConfigResourcesResponse::write);
+                        call.client().access().ofCluster(AclOperation.DESCRIBE_CONFIGS), request, call.version())));
     }
 
     private ListConfigResourcesResponse resources(Access access, ListConfigResourcesRequest request, int version) {

@@ -9,7 +9,6 @@ import io.minikafka.broker.group.model.GroupDescription;
 import io.minikafka.broker.group.model.GroupState;
 import io.minikafka.broker.group.model.GroupType;
 import io.minikafka.broker.group.model.MemberHeartbeat;
-import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaErrors;
 import io.minikafka.broker.kafka.KafkaHandlers;
@@ -40,18 +39,8 @@ public record ConsumerGroupApi(GroupCoordinator groups, TopicRegistry topics, bo
     private static final int OWN_MEMBER_IDS = 1;
 
     void addTo(KafkaHandlers handlers) {
-        handlers.with(
-                        KafkaApi.CONSUMER_GROUP_HEARTBEAT,
-                        ConsumerGroupHeartbeatRequest::new,
-                        this::heartbeat,
-                        this::refused,
-                        ConsumerGroupHeartbeatResponse::write)
-                .with(
-                        KafkaApi.CONSUMER_GROUP_DESCRIBE,
-                        ConsumerGroupDescribeRequest::new,
-                        this::describe,
-                        ConsumerGroupApi::notDescribed,
-                        ConsumerGroupDescribeResponse::write);
+        handlers.add(ConsumerGroupHeartbeatRequest.API, this::heartbeat, this::refused);
+        handlers.add(ConsumerGroupDescribeRequest.API, this::describe, ConsumerGroupApi::notDescribed);
     }
 
     private void requireEnabled() {

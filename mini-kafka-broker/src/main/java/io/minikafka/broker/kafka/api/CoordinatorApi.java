@@ -1,9 +1,6 @@
 package io.minikafka.broker.kafka.api;
 
-import static io.minikafka.broker.kafka.Messages.onlyError;
-
 import io.minikafka.broker.handler.CoordinatorFinder;
-import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaHandlers;
 import io.minikafka.common.api.ApiMethod;
@@ -33,18 +30,11 @@ record CoordinatorApi(CoordinatorFinder finder) {
     private static final int SHARE = 2;
 
     void addTo(KafkaHandlers handlers) {
-        handlers.with(
-                        KafkaApi.FIND_COORDINATOR,
-                        FindCoordinatorRequest::new,
-                        (request, call) -> call.run(call.cost(), () -> findCoordinator(request, call)),
-                        CoordinatorApi::notFound,
-                        FindCoordinatorResponse::write)
-                .with(
-                        KafkaApi.INIT_PRODUCER_ID,
-                        InitProducerIdRequest::new,
-                        CoordinatorApi::initProducerId,
-                        onlyError(InitProducerIdResponse::new),
-                        InitProducerIdResponse::write);
+        handlers.add(
+                FindCoordinatorRequest.API,
+                (request, call) -> call.run(call.cost(), () -> findCoordinator(request, call)),
+                CoordinatorApi::notFound);
+        handlers.add(InitProducerIdRequest.API, CoordinatorApi::initProducerId);
     }
 
     private void findCoordinator(FindCoordinatorRequest request, KafkaCall<FindCoordinatorResponse> call) {

@@ -1,7 +1,6 @@
 package io.minikafka.broker.kafka.api;
 
 import io.minikafka.broker.connection.Cost;
-import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaHandlers;
 import io.minikafka.broker.security.Access;
@@ -21,13 +20,11 @@ import java.util.stream.IntStream;
 /** CreatePartitions. */
 record CreatePartitionsApi(TopicRegistry registry, ReplicaAssignments assignments) {
     void addTo(KafkaHandlers handlers) {
-        handlers.with(
-                KafkaApi.CREATE_PARTITIONS,
-                CreatePartitionsRequest::new,
+        handlers.add(
+                CreatePartitionsRequest.API,
                 (request, call) ->
                         call.run(Cost.ofTopics(request.topics.size()), () -> createPartitions(request, call)),
-                (request, call, failure) -> answer(Elements.refused(request.topics, failure), List.of(), call),
-                CreatePartitionsResponse::write);
+                (request, call, failure) -> answer(Elements.refused(request.topics, failure), List.of(), call));
     }
 
     private void createPartitions(CreatePartitionsRequest request, KafkaCall<CreatePartitionsResponse> call) {

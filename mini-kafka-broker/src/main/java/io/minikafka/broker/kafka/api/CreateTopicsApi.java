@@ -3,7 +3,6 @@ package io.minikafka.broker.kafka.api;
 import static io.minikafka.broker.kafka.Messages.each;
 
 import io.minikafka.broker.connection.Cost;
-import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaErrors;
 import io.minikafka.broker.kafka.KafkaHandlers;
@@ -37,12 +36,10 @@ record CreateTopicsApi(ConfigViews configs, ReplicaAssignments assignments) {
     private static final int DEFAULT = -1;
 
     void addTo(KafkaHandlers handlers) {
-        handlers.with(
-                KafkaApi.CREATE_TOPICS,
-                CreateTopicsRequest::new,
+        handlers.add(
+                CreateTopicsRequest.API,
                 (request, call) -> call.run(Cost.ofTopics(request.topics.size()), () -> createTopics(request, call)),
-                (request, call, failure) -> answer(Elements.refused(request.topics, failure), List.of(), call),
-                CreateTopicsResponse::write);
+                (request, call, failure) -> answer(Elements.refused(request.topics, failure), List.of(), call));
     }
 
     private void createTopics(CreateTopicsRequest request, KafkaCall<CreateTopicsResponse> call) {

@@ -3,7 +3,6 @@ package io.minikafka.broker.kafka.api;
 import static io.minikafka.broker.kafka.Messages.byTopic;
 import static io.minikafka.broker.kafka.Messages.each;
 
-import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaHandlers;
 import io.minikafka.broker.metadata.TopicNames;
@@ -30,12 +29,10 @@ import java.util.Optional;
  */
 record DeleteRecordsApi(ConfigViews configs) {
     void addTo(KafkaHandlers handlers) {
-        handlers.with(
-                KafkaApi.DELETE_RECORDS,
-                DeleteRecordsRequest::new,
+        handlers.add(
+                DeleteRecordsRequest.API,
                 (request, call) -> call.run(call.cost(), () -> deleteRecords(request, call)),
-                (request, call, failure) -> answer(Elements.refused(partitions(request), failure), List.of(), call),
-                DeleteRecordsResponse::write);
+                (request, call, failure) -> answer(Elements.refused(partitions(request), failure), List.of(), call));
     }
 
     private void deleteRecords(DeleteRecordsRequest request, KafkaCall<DeleteRecordsResponse> call) {

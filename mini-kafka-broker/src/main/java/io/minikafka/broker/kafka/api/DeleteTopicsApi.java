@@ -1,7 +1,6 @@
 package io.minikafka.broker.kafka.api;
 
 import io.minikafka.broker.connection.Cost;
-import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaHandlers;
 import io.minikafka.broker.metadata.TopicIds;
@@ -40,12 +39,10 @@ record DeleteTopicsApi(TopicRegistry registry) {
     }
 
     void addTo(KafkaHandlers handlers) {
-        handlers.with(
-                KafkaApi.DELETE_TOPICS,
-                DeleteTopicsRequest::new,
+        handlers.add(
+                DeleteTopicsRequest.API,
                 this::deleteTopics,
-                (request, call, failure) -> answer(Elements.refused(asked(request, call), failure), List.of(), call),
-                DeleteTopicsResponse::write);
+                (request, call, failure) -> answer(Elements.refused(asked(request, call), failure), List.of(), call));
     }
 
     private static List<Asked> asked(DeleteTopicsRequest request, KafkaCall<?> call) {

@@ -4,7 +4,6 @@ import static io.minikafka.broker.kafka.Messages.each;
 
 import io.minikafka.broker.connection.Cost;
 import io.minikafka.broker.handler.LogLevels;
-import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaHandlers;
 import io.minikafka.broker.metadata.GroupConfigs;
@@ -39,13 +38,11 @@ import java.util.stream.Stream;
 /** DescribeConfigs: of topics, of groups, of all brokers, and of this broker and its loggers. */
 record DescribeConfigsApi(ConfigViews configs, BrokerAddresses addresses, boolean hasLogins) {
     void addTo(KafkaHandlers handlers) {
-        handlers.with(
-                KafkaApi.DESCRIBE_CONFIGS,
-                DescribeConfigsRequest::new,
+        handlers.add(
+                DescribeConfigsRequest.API,
                 (request, call) ->
                         call.run(Cost.ofTopics(request.resources.size()), () -> describeConfigs(request, call)),
-                DescribeConfigsApi::failed,
-                DescribeConfigsResponse::write);
+                DescribeConfigsApi::failed);
     }
 
     private void describeConfigs(DescribeConfigsRequest request, KafkaCall<DescribeConfigsResponse> call) {

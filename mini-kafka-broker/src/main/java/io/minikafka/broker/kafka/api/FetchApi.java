@@ -6,7 +6,6 @@ import io.minikafka.broker.connection.Cost;
 import io.minikafka.broker.kafka.FetchSession;
 import io.minikafka.broker.kafka.FetchedOffsets;
 import io.minikafka.broker.kafka.FetchedPartitions;
-import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaHandlers;
 import io.minikafka.broker.records.DiskWait;
@@ -37,7 +36,7 @@ public final class FetchApi {
     }
 
     public void addTo(KafkaHandlers handlers) {
-        handlers.with(KafkaApi.FETCH, FetchRequest::new, this::fetch, FetchApi::failed, FetchResponse::write);
+        handlers.add(FetchRequest.API, this::fetch, FetchApi::failed);
     }
 
     private void fetch(FetchRequest request, KafkaCall<FetchResponse> call) {

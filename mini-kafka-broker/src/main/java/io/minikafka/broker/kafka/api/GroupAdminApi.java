@@ -1,14 +1,12 @@
 package io.minikafka.broker.kafka.api;
 
 import static io.minikafka.broker.kafka.Messages.each;
-import static io.minikafka.broker.kafka.Messages.onlyError;
 
 import io.minikafka.broker.group.GroupCoordinator;
 import io.minikafka.broker.group.model.GroupDescription;
 import io.minikafka.broker.group.model.GroupListing;
 import io.minikafka.broker.group.model.GroupState;
 import io.minikafka.broker.group.model.GroupType;
-import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaErrors;
 import io.minikafka.broker.kafka.KafkaHandlers;
@@ -40,24 +38,9 @@ public record GroupAdminApi(GroupCoordinator groups) {
     private static final int UNKNOWN_GROUP_IS_AN_ERROR = 6;
 
     void addTo(KafkaHandlers handlers) {
-        handlers.with(
-                        KafkaApi.LIST_GROUPS,
-                        ListGroupsRequest::new,
-                        this::list,
-                        onlyError(ListGroupsResponse::new),
-                        ListGroupsResponse::write)
-                .with(
-                        KafkaApi.DESCRIBE_GROUPS,
-                        DescribeGroupsRequest::new,
-                        this::describe,
-                        GroupAdminApi::notDescribed,
-                        DescribeGroupsResponse::write)
-                .with(
-                        KafkaApi.DELETE_GROUPS,
-                        DeleteGroupsRequest::new,
-                        this::delete,
-                        GroupAdminApi::notDeleted,
-                        DeleteGroupsResponse::write);
+        handlers.add(ListGroupsRequest.API, this::list);
+        handlers.add(DescribeGroupsRequest.API, this::describe, GroupAdminApi::notDescribed);
+        handlers.add(DeleteGroupsRequest.API, this::delete, GroupAdminApi::notDeleted);
     }
 
     private void list(ListGroupsRequest request, KafkaCall<ListGroupsResponse> call) {

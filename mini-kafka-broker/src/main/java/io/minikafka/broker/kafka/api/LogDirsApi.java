@@ -4,7 +4,6 @@ import static io.minikafka.broker.kafka.Messages.byTopic;
 import static io.minikafka.broker.kafka.Messages.each;
 import static io.minikafka.broker.kafka.Messages.partitions;
 
-import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaHandlers;
 import io.minikafka.common.TopicPartition;
@@ -26,12 +25,7 @@ final class LogDirsApi {
     private LogDirsApi() {}
 
     static void addTo(KafkaHandlers handlers) {
-        handlers.with(
-                KafkaApi.DESCRIBE_LOG_DIRS,
-                DescribeLogDirsRequest::new,
-                LogDirsApi::describeLogDirs,
-                LogDirsApi::failed,
-                DescribeLogDirsResponse::write);
+        handlers.add(DescribeLogDirsRequest.API, LogDirsApi::describeLogDirs, LogDirsApi::failed);
     }
 
     private static void describeLogDirs(DescribeLogDirsRequest request, KafkaCall<DescribeLogDirsResponse> call) {

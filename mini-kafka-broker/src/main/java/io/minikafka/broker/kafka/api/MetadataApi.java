@@ -1,9 +1,7 @@
 package io.minikafka.broker.kafka.api;
 
 import static io.minikafka.broker.kafka.Messages.each;
-import static io.minikafka.broker.kafka.Messages.onlyError;
 
-import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaErrors;
 import io.minikafka.broker.kafka.KafkaHandlers;
@@ -30,12 +28,7 @@ import java.util.UUID;
 /** Metadata: translates to the method {@code metadata} of JSON-RPC and back. */
 record MetadataApi(TopicRegistry topics) {
     void addTo(KafkaHandlers handlers) {
-        handlers.with(
-                KafkaApi.METADATA,
-                MetadataRequest::new,
-                this::metadata,
-                onlyError(MetadataResponse::new),
-                MetadataResponse::write);
+        handlers.add(MetadataRequest.API, this::metadata);
     }
 
     private void metadata(MetadataRequest request, KafkaCall<MetadataResponse> call) {

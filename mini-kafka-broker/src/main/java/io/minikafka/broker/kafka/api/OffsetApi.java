@@ -4,7 +4,6 @@ import static io.minikafka.broker.kafka.Messages.each;
 
 import io.minikafka.broker.connection.Cost;
 import io.minikafka.broker.kafka.FetchSession;
-import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaHandlers;
 import io.minikafka.broker.kafka.Messages.Setter;
@@ -55,20 +54,16 @@ record OffsetApi(OffsetLookup lookup) {
     private static final Optional<String> NO_ID = Optional.empty();
 
     void addTo(KafkaHandlers handlers) {
-        handlers.with(
-                        KafkaApi.LIST_OFFSETS,
-                        ListOffsetsRequest::new,
-                        this::listOffsets,
-                        (request, call, failure) ->
-                                listed(request, (topic, asked, answer) -> answer.errorCode = call.code(failure.code())),
-                        ListOffsetsResponse::write)
-                .with(
-                        KafkaApi.OFFSET_FOR_LEADER_EPOCH,
-                        OffsetForLeaderEpochRequest::new,
-                        (request, call) -> call.run(call.cost(), () -> findEpochEnds(request, call)),
-                        (request, call, failure) -> epochEnds(
-                                request, (topic, asked, answer) -> answer.errorCode = call.code(failure.code())),
-                        OffsetForLeaderEpochResponse::write);
+        handlers.add(
+                ListOffsetsRequest.API,
+                this::listOffsets,
+                (request, call, failure) ->
+                        listed(request, (topic, asked, answer) -> answer.errorCode = call.code(failure.code())));
+        handlers.add(
+                OffsetForLeaderEpochRequest.API,
+                (request, call) -> call.run(call.cost(), () -> findEpochEnds(request, call)),
+                (request, call, failure) ->
+                        epochEnds(request, (topic, asked, answer) -> answer.errorCode = call.code(failure.code())));
     }
 
     private void listOffsets(ListOffsetsRequest request, KafkaCall<ListOffsetsResponse> call) {

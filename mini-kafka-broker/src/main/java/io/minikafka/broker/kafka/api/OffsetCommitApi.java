@@ -2,10 +2,8 @@ package io.minikafka.broker.kafka.api;
 
 import static io.minikafka.broker.kafka.Messages.byTopic;
 import static io.minikafka.broker.kafka.Messages.each;
-import static io.minikafka.broker.kafka.Messages.onlyError;
 
 import io.minikafka.broker.group.GroupCoordinator;
-import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaHandlers;
 import io.minikafka.broker.metadata.TopicIds;
@@ -44,18 +42,11 @@ record OffsetCommitApi(GroupCoordinator groups, TopicRegistry topics) {
     private static final int GROUP_NOT_FOUND = 9;
 
     void addTo(KafkaHandlers handlers) {
-        handlers.with(
-                        KafkaApi.OFFSET_COMMIT,
-                        OffsetCommitRequest::new,
-                        this::commit,
-                        (request, call, failure) -> committed(request, topic -> call.code(failure.code())),
-                        OffsetCommitResponse::write)
-                .with(
-                        KafkaApi.OFFSET_DELETE,
-                        OffsetDeleteRequest::new,
-                        this::delete,
-                        onlyError(OffsetDeleteResponse::new),
-                        OffsetDeleteResponse::write);
+        handlers.add(
+                OffsetCommitRequest.API,
+                this::commit,
+                (request, call, failure) -> committed(request, topic -> call.code(failure.code())));
+        handlers.add(OffsetDeleteRequest.API, this::delete);
     }
 
     private void commit(OffsetCommitRequest request, KafkaCall<OffsetCommitResponse> call) {

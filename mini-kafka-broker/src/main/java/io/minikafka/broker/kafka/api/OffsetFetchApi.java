@@ -5,7 +5,6 @@ import static io.minikafka.broker.kafka.Messages.each;
 import static io.minikafka.broker.kafka.Messages.partitions;
 
 import io.minikafka.broker.group.GroupCoordinator;
-import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaHandlers;
 import io.minikafka.broker.request.EachElement;
@@ -45,12 +44,7 @@ record OffsetFetchApi(GroupCoordinator groups, TopicRegistry topics) {
     private static final int GROUP_ERROR = 2;
 
     void addTo(KafkaHandlers handlers) {
-        handlers.with(
-                KafkaApi.OFFSET_FETCH,
-                OffsetFetchRequest::new,
-                this::fetch,
-                OffsetFetchApi::notFetched,
-                OffsetFetchResponse::write);
+        handlers.add(OffsetFetchRequest.API, this::fetch, OffsetFetchApi::notFetched);
     }
 
     private void fetch(OffsetFetchRequest request, KafkaCall<OffsetFetchResponse> call) {

@@ -1,7 +1,6 @@
 package io.minikafka.broker.kafka.api;
 
 import io.minikafka.broker.kafka.BatchingPause;
-import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaHandlers;
 import io.minikafka.broker.kafka.NamedLeaders;
@@ -44,7 +43,7 @@ public record ProduceApi(TopicRegistry topics, BatchWriter writer, TransactionEn
     private static final int ACKS_ALL = -1;
 
     public void addTo(KafkaHandlers handlers) {
-        handlers.with(KafkaApi.PRODUCE, ProduceRequest::new, this::produce, ProduceApi::failed, ProduceResponse::write);
+        handlers.add(ProduceRequest.API, this::produce, ProduceApi::failed);
     }
 
     private void produce(ProduceRequest request, KafkaCall<ProduceResponse> call) {

@@ -1,8 +1,5 @@
 package io.minikafka.broker.kafka.api;
 
-import static io.minikafka.broker.kafka.Messages.onlyError;
-
-import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaHandlers;
 import io.minikafka.broker.request.BrokerAddresses;
@@ -27,12 +24,7 @@ record QuorumApi(BrokerAddresses addresses) {
     private static final int FIRST_WITH_NODES = 2;
 
     void addTo(KafkaHandlers handlers) {
-        handlers.with(
-                KafkaApi.DESCRIBE_QUORUM,
-                DescribeQuorumRequest::new,
-                this::describe,
-                onlyError(DescribeQuorumResponse::new),
-                DescribeQuorumResponse::write);
+        handlers.add(DescribeQuorumRequest.API, this::describe);
     }
 
     private void describe(DescribeQuorumRequest request, KafkaCall<DescribeQuorumResponse> call) {

@@ -2,7 +2,6 @@ package io.minikafka.broker.kafka.api;
 
 import static io.minikafka.broker.kafka.Messages.each;
 
-import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaHandlers;
 import io.minikafka.broker.security.QuotaEntity;
@@ -40,31 +39,26 @@ final class QuotaApi {
     private QuotaApi() {}
 
     static void addTo(KafkaHandlers handlers) {
-        handlers.with(
-                        KafkaApi.DESCRIBE_CLIENT_QUOTAS,
-                        DescribeClientQuotasRequest::new,
-                        (request, call) -> {
-                            call.client().access().requireCluster(AclOperation.DESCRIBE_CONFIGS);
-                            Map<String, ComponentData> filter = filter(request);
-                            call.ask(
-                                    ApiMethod.DESCRIBE_QUOTAS,
-                                    new DescribeQuotas.Request(),
-                                    known -> described(known.quotas, filter, request.strict));
-                        },
-                        (request, call, failure) -> {
-                            DescribeClientQuotasResponse answer = new DescribeClientQuotasResponse();
-                            call.setError(answer, failure);
-                            answer.entries = null;
-                            return answer;
-                        },
-                        DescribeClientQuotasResponse::write)
-                .with(
-                        KafkaApi.ALTER_CLIENT_QUOTAS,
-                        AlterClientQuotasRequest::new,
-                        QuotaApi::alter,
-                        (request, call, failure) ->
-                                altered(call, Elements.refused(request.entries, failure), List.of()),
-                        AlterClientQuotasResponse::write);
+        handlers.add(
+                DescribeClientQuotasRequest.API,
+                (request, call) -> {
+                    call.client().access().requireCluster(AclOperation.DESCRIBE_CONFIGS);
+                    Map<String, ComponentData> filter = filter(request);
+                    call.ask(
+                            ApiMethod.DESCRIBE_QUOTAS,
+                            new DescribeQuotas.Request(),
+                            known -> described(known.quotas, filter, request.strict));
+                },
+                (request, call, failure) -> {
+                    DescribeClientQuotasResponse answer = new DescribeClientQuotasResponse();
+                    call.setError(answer, failure);
+                    answer.entries = null;
+                    return answer;
+                });
+        handlers.add(
+                AlterClientQuotasRequest.API,
+                QuotaApi::alter,
+                (request, call, failure) -> altered(call, Elements.refused(request.entries, failure), List.of()));
     }
 
     /** By the type of the entity. */

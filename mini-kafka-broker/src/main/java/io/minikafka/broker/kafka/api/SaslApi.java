@@ -1,10 +1,7 @@
 package io.minikafka.broker.kafka.api;
 
-import static io.minikafka.broker.kafka.Messages.onlyError;
-
 import io.minikafka.broker.connection.ClientName;
 import io.minikafka.broker.health.OncePerMinute;
-import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaHandlers;
 import io.minikafka.broker.network.Encryption;
@@ -35,18 +32,8 @@ final class SaslApi {
     }
 
     void addTo(KafkaHandlers handlers) {
-        handlers.with(
-                        KafkaApi.SASL_HANDSHAKE,
-                        SaslHandshakeRequest::new,
-                        this::handshake,
-                        onlyError(SaslHandshakeResponse::new),
-                        SaslHandshakeResponse::write)
-                .with(
-                        KafkaApi.SASL_AUTHENTICATE,
-                        SaslAuthenticateRequest::new,
-                        this::authenticate,
-                        onlyError(SaslAuthenticateResponse::new),
-                        SaslAuthenticateResponse::write);
+        handlers.add(SaslHandshakeRequest.API, this::handshake);
+        handlers.add(SaslAuthenticateRequest.API, this::authenticate);
     }
 
     private void handshake(SaslHandshakeRequest request, KafkaCall<SaslHandshakeResponse> call) {

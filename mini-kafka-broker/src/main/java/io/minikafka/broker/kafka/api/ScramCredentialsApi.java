@@ -1,12 +1,10 @@
 package io.minikafka.broker.kafka.api;
 
 import static io.minikafka.broker.kafka.Messages.each;
-import static io.minikafka.broker.kafka.Messages.onlyError;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
 
-import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaHandlers;
 import io.minikafka.common.api.AlterScramCredentials;
@@ -38,24 +36,19 @@ final class ScramCredentialsApi {
     private ScramCredentialsApi() {}
 
     static void addTo(KafkaHandlers handlers) {
-        handlers.with(
-                        KafkaApi.DESCRIBE_USER_SCRAM_CREDENTIALS,
-                        DescribeUserScramCredentialsRequest::new,
-                        (request, call) -> call.ask(
-                                ApiMethod.DESCRIBE_USERS,
-                                new DescribeUsers.Request(),
-                                known -> describe(request, known, call)),
-                        onlyError(DescribeUserScramCredentialsResponse::new),
-                        DescribeUserScramCredentialsResponse::write)
-                .with(
-                        KafkaApi.ALTER_USER_SCRAM_CREDENTIALS,
-                        AlterUserScramCredentialsRequest::new,
-                        (request, call) -> call.ask(
-                                ApiMethod.ALTER_SCRAM_CREDENTIALS,
-                                new AlterScramCredentials.Request(users(request)),
-                                altered -> answer(altered.users, call)),
-                        ScramCredentialsApi::failed,
-                        AlterUserScramCredentialsResponse::write);
+        handlers.add(
+                DescribeUserScramCredentialsRequest.API,
+                (request, call) -> call.ask(
+                        ApiMethod.DESCRIBE_USERS,
+                        new DescribeUsers.Request(),
+                        known -> describe(request, known, call)));
+        handlers.add(
+                AlterUserScramCredentialsRequest.API,
+                (request, call) -> call.ask(
+                        ApiMethod.ALTER_SCRAM_CREDENTIALS,
+                        new AlterScramCredentials.Request(users(request)),
+                        altered -> answer(altered.users, call)),
+                ScramCredentialsApi::failed);
     }
 
     private static DescribeUserScramCredentialsResponse describe(

@@ -3,7 +3,6 @@ package io.minikafka.broker.kafka.api;
 import static io.minikafka.broker.kafka.Messages.each;
 
 import io.minikafka.broker.connection.Cost;
-import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaHandlers;
 import io.minikafka.broker.metadata.TopicIds;
@@ -28,12 +27,7 @@ final class TopicPartitionsApi {
     private TopicPartitionsApi() {}
 
     static void addTo(KafkaHandlers handlers) {
-        handlers.with(
-                KafkaApi.DESCRIBE_TOPIC_PARTITIONS,
-                DescribeTopicPartitionsRequest::new,
-                TopicPartitionsApi::describe,
-                TopicPartitionsApi::failed,
-                DescribeTopicPartitionsResponse::write);
+        handlers.add(DescribeTopicPartitionsRequest.API, TopicPartitionsApi::describe, TopicPartitionsApi::failed);
     }
 
     private static void describe(

@@ -1,12 +1,10 @@
 package io.minikafka.broker.kafka.api;
 
 import static io.minikafka.broker.kafka.Messages.each;
-import static io.minikafka.broker.kafka.Messages.onlyError;
 import static io.minikafka.broker.kafka.Messages.partitions;
 
 import com.google.re2j.Pattern;
 import io.minikafka.broker.group.model.ClientRegex;
-import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaHandlers;
 import io.minikafka.broker.transaction.TransactionCoordinator;
@@ -43,24 +41,12 @@ record TransactionAdminApi(TransactionCoordinator coordinator) {
             .collect(Collectors.toUnmodifiableSet());
 
     void addTo(KafkaHandlers handlers) {
-        handlers.with(
-                        KafkaApi.LIST_TRANSACTIONS,
-                        ListTransactionsRequest::new,
-                        this::list,
-                        onlyError(ListTransactionsResponse::new),
-                        ListTransactionsResponse::write)
-                .with(
-                        KafkaApi.DESCRIBE_TRANSACTIONS,
-                        DescribeTransactionsRequest::new,
-                        TransactionAdminApi::describe,
-                        TransactionAdminApi::notDescribed,
-                        DescribeTransactionsResponse::write)
-                .with(
-                        KafkaApi.DESCRIBE_PRODUCERS,
-                        DescribeProducersRequest::new,
-                        TransactionAdminApi::describeProducers,
-                        (request, call, failure) -> producers(request, partition -> call.setError(partition, failure)),
-                        DescribeProducersResponse::write);
+        handlers.add(ListTransactionsRequest.API, this::list);
+        handlers.add(DescribeTransactionsRequest.API, TransactionAdminApi::describe, TransactionAdminApi::notDescribed);
+        handlers.add(
+                DescribeProducersRequest.API,
+                TransactionAdminApi::describeProducers,
+                (request, call, failure) -> producers(request, partition -> call.setError(partition, failure)));
     }
 
     private static String kafkaName(String state) {

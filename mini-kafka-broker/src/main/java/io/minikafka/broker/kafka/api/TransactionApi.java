@@ -1,9 +1,7 @@
 package io.minikafka.broker.kafka.api;
 
 import static io.minikafka.broker.kafka.Messages.each;
-import static io.minikafka.broker.kafka.Messages.onlyError;
 
-import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaErrors;
 import io.minikafka.broker.kafka.KafkaHandlers;
@@ -40,27 +38,15 @@ record TransactionApi(TransactionCoordinator coordinator, TopicRegistry topics) 
     private static final int TRANSACTION_V2 = 5;
 
     void addTo(KafkaHandlers handlers) {
-        handlers.with(
-                        KafkaApi.ADD_PARTITIONS_TO_TXN,
-                        AddPartitionsToTxnRequest::new,
-                        (request, call) -> call.run(call.cost(), () -> addPartitions(request, call)),
-                        (request, call, failure) -> {
-                            int code = call.code(failure.code());
-                            return added(request, (topic, partition) -> code);
-                        },
-                        AddPartitionsToTxnResponse::write)
-                .with(
-                        KafkaApi.ADD_OFFSETS_TO_TXN,
-                        AddOffsetsToTxnRequest::new,
-                        this::addOffsets,
-                        onlyError(AddOffsetsToTxnResponse::new),
-                        AddOffsetsToTxnResponse::write)
-                .with(
-                        KafkaApi.END_TXN,
-                        EndTxnRequest::new,
-                        this::end,
-                        onlyError(EndTxnResponse::new),
-                        EndTxnResponse::write);
+        handlers.add(
+                AddPartitionsToTxnRequest.API,
+                (request, call) -> call.run(call.cost(), () -> addPartitions(request, call)),
+                (request, call, failure) -> {
+                    int code = call.code(failure.code());
+                    return added(request, (topic, partition) -> code);
+                });
+        handlers.add(AddOffsetsToTxnRequest.API, this::addOffsets);
+        handlers.add(EndTxnRequest.API, this::end);
     }
 
     private static TransactionSender sender(

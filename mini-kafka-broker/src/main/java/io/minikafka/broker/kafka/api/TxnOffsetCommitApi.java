@@ -2,7 +2,6 @@ package io.minikafka.broker.kafka.api;
 
 import static io.minikafka.broker.kafka.Messages.each;
 
-import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaHandlers;
 import io.minikafka.broker.metadata.TopicIds;
@@ -40,15 +39,10 @@ record TxnOffsetCommitApi(TransactionalOffsets offsets, TopicRegistry topics) {
     private static final int GROUP_NOT_FOUND = 6;
 
     void addTo(KafkaHandlers handlers) {
-        handlers.with(
-                KafkaApi.TXN_OFFSET_COMMIT,
-                TxnOffsetCommitRequest::new,
-                this::commit,
-                (request, call, failure) -> {
-                    short code = call.code(failure.code());
-                    return committed(request, topic -> code);
-                },
-                TxnOffsetCommitResponse::write);
+        handlers.add(TxnOffsetCommitRequest.API, this::commit, (request, call, failure) -> {
+            short code = call.code(failure.code());
+            return committed(request, topic -> code);
+        });
     }
 
     private void commit(TxnOffsetCommitRequest request, KafkaCall<TxnOffsetCommitResponse> call) {

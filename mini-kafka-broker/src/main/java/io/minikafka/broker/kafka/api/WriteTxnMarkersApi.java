@@ -2,7 +2,6 @@ package io.minikafka.broker.kafka.api;
 
 import static io.minikafka.broker.kafka.Messages.each;
 
-import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaErrors;
 import io.minikafka.broker.kafka.KafkaHandlers;
@@ -31,12 +30,10 @@ import java.util.concurrent.CompletableFuture;
  */
 record WriteTxnMarkersApi(TransactionEntry coordinators, TopicRegistry topics) {
     void addTo(KafkaHandlers handlers) {
-        handlers.with(
-                KafkaApi.WRITE_TXN_MARKERS,
-                WriteTxnMarkersRequest::new,
+        handlers.add(
+                WriteTxnMarkersRequest.API,
                 this::abort,
-                (request, call, failure) -> written(request, call.code(failure.code())),
-                WriteTxnMarkersResponse::write);
+                (request, call, failure) -> written(request, call.code(failure.code())));
     }
 
     private void abort(WriteTxnMarkersRequest request, KafkaCall<WriteTxnMarkersResponse> call) {

@@ -1,11 +1,9 @@
 package io.minikafka.broker.feature.queue.api;
 
 import static io.minikafka.broker.kafka.Messages.each;
-import static io.minikafka.broker.kafka.Messages.onlyError;
 
 import io.minikafka.broker.feature.queue.Queues;
 import io.minikafka.broker.feature.queue.api.ShareAcknowledgements.Batch;
-import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaHandlers;
 import io.minikafka.broker.kafka.NamedLeaders;
@@ -29,12 +27,7 @@ import java.util.function.Supplier;
 /** ShareAcknowledge: acknowledgements without a fetch, and the usual end of a share session. */
 record ShareAcknowledgeApi(TopicRegistry topics, Supplier<Queues> queues, ShareSessions sessions) {
     void addTo(KafkaHandlers handlers) {
-        handlers.with(
-                KafkaApi.SHARE_ACKNOWLEDGE,
-                ShareAcknowledgeRequest::new,
-                this::acknowledge,
-                onlyError(ShareAcknowledgeResponse::new),
-                ShareAcknowledgeResponse::write);
+        handlers.add(ShareAcknowledgeRequest.API, this::acknowledge);
     }
 
     private void acknowledge(ShareAcknowledgeRequest request, KafkaCall<ShareAcknowledgeResponse> call) {

@@ -1,13 +1,10 @@
 package io.minikafka.broker.feature.queue.api;
 
-import static io.minikafka.broker.kafka.Messages.onlyError;
-
 import io.minikafka.broker.feature.queue.Delivery;
 import io.minikafka.broker.feature.queue.FetchParams;
 import io.minikafka.broker.feature.queue.Queues;
 import io.minikafka.broker.feature.queue.api.ShareAcknowledgements.Batch;
 import io.minikafka.broker.feature.queue.api.ShareSessions.Session;
-import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaHandlers;
 import io.minikafka.broker.kafka.PartitionKey;
@@ -40,12 +37,7 @@ record ShareFetchApi(TopicRegistry topics, Supplier<Queues> queues, ShareSession
     private static final int MAX_WAIT_WITH_ERROR_MS = 100;
 
     void addTo(KafkaHandlers handlers) {
-        handlers.with(
-                KafkaApi.SHARE_FETCH,
-                ShareFetchRequest::new,
-                this::serve,
-                onlyError(ShareFetchResponse::new),
-                ShareFetchResponse::write);
+        handlers.add(ShareFetchRequest.API, this::serve);
     }
 
     private void serve(ShareFetchRequest request, KafkaCall<ShareFetchResponse> call) {

@@ -1,7 +1,6 @@
 package io.minikafka.broker.feature.queue.api;
 
 import static io.minikafka.broker.kafka.Messages.each;
-import static io.minikafka.broker.kafka.Messages.onlyError;
 
 import io.minikafka.broker.feature.queue.group.ShareGroups;
 import io.minikafka.broker.feature.queue.group.ShareHeartbeat;
@@ -9,7 +8,6 @@ import io.minikafka.broker.group.GroupCoordinator;
 import io.minikafka.broker.group.classic.MemberIdentity;
 import io.minikafka.broker.group.model.GroupDescription;
 import io.minikafka.broker.group.model.GroupType;
-import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaErrors;
 import io.minikafka.broker.kafka.KafkaHandlers;
@@ -38,18 +36,8 @@ import java.util.stream.IntStream;
 /** ShareGroupHeartbeat and ShareGroupDescribe: the members of share groups. */
 record ShareGroupApi(GroupCoordinator groups, TopicRegistry topics) {
     void addTo(KafkaHandlers handlers) {
-        handlers.with(
-                        KafkaApi.SHARE_GROUP_HEARTBEAT,
-                        ShareGroupHeartbeatRequest::new,
-                        this::heartbeat,
-                        onlyError(ShareGroupHeartbeatResponse::new),
-                        ShareGroupHeartbeatResponse::write)
-                .with(
-                        KafkaApi.SHARE_GROUP_DESCRIBE,
-                        ShareGroupDescribeRequest::new,
-                        this::describe,
-                        ShareGroupApi::notDescribed,
-                        ShareGroupDescribeResponse::write);
+        handlers.add(ShareGroupHeartbeatRequest.API, this::heartbeat);
+        handlers.add(ShareGroupDescribeRequest.API, this::describe, ShareGroupApi::notDescribed);
     }
 
     private void heartbeat(ShareGroupHeartbeatRequest request, KafkaCall<ShareGroupHeartbeatResponse> call) {

@@ -2,9 +2,7 @@ package io.minikafka.broker.feature.queue.api;
 
 import static io.minikafka.broker.kafka.Messages.byTopic;
 import static io.minikafka.broker.kafka.Messages.each;
-import static io.minikafka.broker.kafka.Messages.onlyError;
 
-import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaHandlers;
 import io.minikafka.broker.kafka.api.ConsumerGroupApi;
@@ -45,24 +43,9 @@ import java.util.UUID;
 /** DescribeShareGroupOffsets, AlterShareGroupOffsets and DeleteShareGroupOffsets, by the handlers of JSON-RPC. */
 record ShareOffsetsApi(TopicRegistry topics) {
     void addTo(KafkaHandlers handlers) {
-        handlers.with(
-                        KafkaApi.DESCRIBE_SHARE_GROUP_OFFSETS,
-                        DescribeShareGroupOffsetsRequest::new,
-                        this::describe,
-                        ShareOffsetsApi::notDescribed,
-                        DescribeShareGroupOffsetsResponse::write)
-                .with(
-                        KafkaApi.ALTER_SHARE_GROUP_OFFSETS,
-                        AlterShareGroupOffsetsRequest::new,
-                        this::alter,
-                        onlyError(AlterShareGroupOffsetsResponse::new),
-                        AlterShareGroupOffsetsResponse::write)
-                .with(
-                        KafkaApi.DELETE_SHARE_GROUP_OFFSETS,
-                        DeleteShareGroupOffsetsRequest::new,
-                        this::delete,
-                        onlyError(DeleteShareGroupOffsetsResponse::new),
-                        DeleteShareGroupOffsetsResponse::write);
+        handlers.add(DescribeShareGroupOffsetsRequest.API, this::describe, ShareOffsetsApi::notDescribed);
+        handlers.add(AlterShareGroupOffsetsRequest.API, this::alter);
+        handlers.add(DeleteShareGroupOffsetsRequest.API, this::delete);
     }
 
     private void describe(DescribeShareGroupOffsetsRequest request, KafkaCall<DescribeShareGroupOffsetsResponse> call) {

@@ -1,10 +1,7 @@
 package io.minikafka.broker.feature.streams.api;
 
-import static io.minikafka.broker.kafka.Messages.onlyError;
-
 import io.minikafka.broker.feature.FeatureContext;
 import io.minikafka.broker.feature.streams.StreamsGroups;
-import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaHandlers;
 import io.minikafka.broker.kafka.api.AuthorizedOperations;
@@ -30,18 +27,8 @@ public record StreamsGroupApi(StreamsGroups groups, Dispatcher dispatcher, boole
                 new StreamsGroups(broker.groups()),
                 broker.dispatcher(),
                 broker.config().offersStreamsProtocol());
-        handlers.with(
-                        KafkaApi.STREAMS_GROUP_HEARTBEAT,
-                        StreamsGroupHeartbeatRequest::new,
-                        api::heartbeat,
-                        onlyError(StreamsGroupHeartbeatResponse::new),
-                        StreamsGroupHeartbeatResponse::write)
-                .with(
-                        KafkaApi.STREAMS_GROUP_DESCRIBE,
-                        StreamsGroupDescribeRequest::new,
-                        api::describe,
-                        StreamsGroupApi::notDescribed,
-                        StreamsGroupDescribeResponse::write);
+        handlers.add(StreamsGroupHeartbeatRequest.API, api::heartbeat);
+        handlers.add(StreamsGroupDescribeRequest.API, api::describe, StreamsGroupApi::notDescribed);
     }
 
     private void requireEnabled() {
