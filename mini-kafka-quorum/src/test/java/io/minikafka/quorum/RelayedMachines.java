@@ -2,7 +2,6 @@ package io.minikafka.quorum;
 
 import io.minikafka.broker.cluster.QuorumLogContract;
 import io.minikafka.broker.cluster.RaftRelay;
-import io.minikafka.broker.connection.FirstRead;
 import io.minikafka.broker.connection.MemoryBudget;
 import io.minikafka.broker.connection.OpenConnections;
 import io.minikafka.broker.connection.ProtocolService;
@@ -84,7 +83,6 @@ final class RelayedMachines implements QuorumLogContract.Machines {
                 config,
                 FileSystem.local().openFiles(),
                 NetworkServer.newLoops(config),
-                FirstRead::new,
                 new OpenConnections(InstantSource.system(), new MemoryBudget(1 << 20)));
         try {
             machine.port = machine.server

@@ -1,31 +1,21 @@
 package io.minikafka.broker.network;
 
-import io.minikafka.broker.connection.ConnectionMemory;
 import io.minikafka.broker.connection.ProtocolService;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelHandler;
 import io.netty.handler.ssl.SslHandler;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
  * TLS on one listener.
  *
  * @param clients empty if only brokers may use TLS
- * @param inbox makes the handler before that of TLS, which gives it the bytes that have come when there is time to decrypt them
- * @param outbox makes the one behind it, which gives it answers when there is time to encrypt them
  * @param plain how connections without TLS are served, or refused
  * @param brokers how the other brokers of the cluster connect, if they have a key in common
  */
-public record Encryption(
-        Optional<Clients> clients,
-        BiFunction<ConnectionMemory, SslHandler, ChannelHandler> inbox,
-        Supplier<ChannelHandler> outbox,
-        Protocols plain,
-        Optional<Brokers> brokers) {
+public record Encryption(Optional<Clients> clients, Protocols plain, Optional<Brokers> brokers) {
     /**
      * Connections of clients.
      *

@@ -2,6 +2,7 @@ package io.minikafka.broker.network;
 
 import io.minikafka.broker.connection.ClientDeadline;
 import io.minikafka.broker.connection.ConnectionMemory;
+import io.minikafka.broker.connection.FirstRead;
 import io.minikafka.broker.connection.OpenConnections;
 import io.minikafka.broker.connection.Peer;
 import io.minikafka.broker.connection.SendBuffers;
@@ -39,7 +40,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -70,7 +70,6 @@ public final class NetworkServer implements AutoCloseable {
     private final ForeignProtocolLog foreign = new ForeignProtocolLog(System::nanoTime);
     private final EventLoopGroup loops;
     private final EventLoopGroup acceptor; // the same for a broker with one loop, which is to be small
-    private final Function<ConnectionMemory, ChannelHandler> firstTurns;
     private final Map<Channel, ProtocolDetector> connections = new ConcurrentHashMap<>();
     private final AcceptedSockets sockets = new AcceptedSockets();
     private final ConnectionLimiter limiter;
@@ -82,18 +81,11 @@ public final class NetworkServer implements AutoCloseable {
     /**
      * @param files says how many connections the operating system allows
      * @param loops from {@link #newLoops}; {@link #close} ends them
-     * @param firstTurns makes the handler that passes on the first bytes of a client when it is its turn
      */
-    public NetworkServer(
-            NetworkConfig config,
-            OpenFiles files,
-            EventLoopGroup loops,
-            Function<ConnectionMemory, ChannelHandler> firstTurns,
-            OpenConnections open) {
+    public NetworkServer(NetworkConfig config, OpenFiles files, EventLoopGroup loops, OpenConnections open) {
         this.config = config;
         this.open = open;
         this.loops = loops;
-        this.firstTurns = firstTurns;
         this.acceptor = config.threads() == 1
                 ? loops
                 : new MultiThreadIoEventLoopGroup(
@@ -240,7 +232,7 @@ public final class NetworkServer implements AutoCloseable {
         channel.pipeline()
                 .addLast(memory)
                 .addLast(new IdleStateHandler(0, 0, config.maxIdle().toMillis(), TimeUnit.MILLISECONDS))
-                .addLast(firstTurns.apply(memory))
+                .addLast(new FirstRead(memory))
                 .addLast(connection);
         if (peer.mustLogIn()) {
             ClientDeadline.start(channel, LOGIN_LIMIT, () -> closeStranger(channel, peer));

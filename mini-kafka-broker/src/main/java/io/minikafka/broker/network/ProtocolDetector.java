@@ -2,6 +2,8 @@ package io.minikafka.broker.network;
 
 import io.minikafka.broker.connection.ClientDeadline;
 import io.minikafka.broker.connection.ConnectionMemory;
+import io.minikafka.broker.connection.EncryptedInbox;
+import io.minikafka.broker.connection.EncryptedOutbox;
 import io.minikafka.broker.connection.Linger;
 import io.minikafka.broker.connection.Peer;
 import io.minikafka.broker.connection.ProtocolService;
@@ -162,9 +164,9 @@ final class ProtocolDetector extends ByteToMessageDecoder implements ServedConne
             }
         });
         channel.pipeline()
-                .addLast(with.inbox().apply(memory, tls))
+                .addLast(new EncryptedInbox(memory, tls))
                 .addLast(tls)
-                .addLast(with.outbox().get())
+                .addLast(new EncryptedOutbox())
                 .addLast(inside);
         serve(ctx, inside);
     }

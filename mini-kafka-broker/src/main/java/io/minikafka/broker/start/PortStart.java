@@ -3,7 +3,6 @@ package io.minikafka.broker.start;
 import io.minikafka.broker.config.BoundListeners;
 import io.minikafka.broker.config.ListenerConfig;
 import io.minikafka.broker.config.Listeners;
-import io.minikafka.broker.connection.FirstRead;
 import io.minikafka.broker.connection.ListenerPolicy;
 import io.minikafka.broker.connection.ListenerScope;
 import io.minikafka.broker.connection.MemoryBudget;
@@ -122,8 +121,7 @@ final class PortStart {
         context.metrics.with(new NetworkMetrics(connections, loops));
         EventLoopGroup unblocked = new UnblockedLoops(
                 loops, folder.files(), () -> NetworkServer.newLoops(context.config.network(), loop -> {}));
-        server = new NetworkServer(
-                context.config.network(), folder.files().openFiles(), unblocked, FirstRead::new, connections);
+        server = new NetworkServer(context.config.network(), folder.files().openFiles(), unblocked, connections);
         context.teardown.onClose("network", server);
         ProtocolService rpc = UnblockedLoops.notOnSpareLoop(new RpcService(
                 new JsonRpc(context.dispatcher), context.config.network().maxRequestBytes()));

@@ -3,8 +3,6 @@ package io.minikafka.broker.start;
 import io.minikafka.broker.config.ListenerConfig;
 import io.minikafka.broker.config.Listeners;
 import io.minikafka.broker.connection.AdvertisedAddress;
-import io.minikafka.broker.connection.EncryptedInbox;
-import io.minikafka.broker.connection.EncryptedOutbox;
 import io.minikafka.broker.connection.LoopShare;
 import io.minikafka.broker.connection.ProtocolService;
 import io.minikafka.broker.http.HttpWithoutTls;
@@ -83,7 +81,7 @@ final class TlsStart {
         Protocols plain = clients.isPresent() && listener.tls().isRequired()
                 ? new Protocols(new RpcWithoutTls(), new KafkaWithoutTls(), new HttpWithoutTls(), Optional.empty())
                 : protocols;
-        return Optional.of(new Encryption(clients, EncryptedInbox::new, EncryptedOutbox::new, plain, brokers));
+        return Optional.of(new Encryption(clients, plain, brokers));
     }
 
     /** Reads the files of a listener. Its certificate may have yet to be made. */

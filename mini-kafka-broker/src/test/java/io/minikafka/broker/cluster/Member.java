@@ -2,7 +2,6 @@ package io.minikafka.broker.cluster;
 
 import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.cluster.replica.BrokerConnections;
-import io.minikafka.broker.connection.FirstRead;
 import io.minikafka.broker.connection.MemoryBudget;
 import io.minikafka.broker.connection.OpenConnections;
 import io.minikafka.broker.handler.ControllerHandlers;
@@ -75,7 +74,6 @@ final class Member {
                 network,
                 FileSystem.local().openFiles(),
                 NetworkServer.newLoops(network),
-                FirstRead::new,
                 new OpenConnections(BrokerClock.system(), new MemoryBudget(1 << 30)));
         InetSocketAddress address = server.listen(
                 network.host(), network.port(), TestListener.of(new Protocols(rpc, rpc, rpc, Optional.empty())));

@@ -3,7 +3,6 @@ package io.minikafka.broker.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.minikafka.broker.connection.FirstRead;
 import io.minikafka.broker.connection.MemoryBudget;
 import io.minikafka.broker.connection.OpenConnections;
 import io.minikafka.broker.connection.ProtocolService;
@@ -52,7 +51,6 @@ final class RaftRelayTest {
                 config,
                 FileSystem.local().openFiles(),
                 NetworkServer.newLoops(config),
-                FirstRead::new,
                 new OpenConnections(InstantSource.system(), new MemoryBudget(1 << 20)));
         address = server.listen(
                 config.host(),

@@ -6,7 +6,6 @@ import io.minikafka.broker.connection.MemoryBudget;
 import io.minikafka.broker.connection.OpenConnections;
 import io.minikafka.broker.connection.ProtocolService;
 import io.minikafka.broker.storage.FileSystem;
-import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -30,7 +29,6 @@ final class NetworkServerTest {
                 config,
                 FileSystem.local().openFiles(),
                 NetworkServer.newLoops(config),
-                memory -> new ChannelInboundHandlerAdapter(),
                 new OpenConnections(InstantSource.system(), new MemoryBudget(1 << 20)))) {
             server.listen(
                     config.host(),

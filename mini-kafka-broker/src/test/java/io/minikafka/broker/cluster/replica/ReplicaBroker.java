@@ -1,7 +1,6 @@
 package io.minikafka.broker.cluster.replica;
 
 import io.minikafka.broker.clock.BrokerClock;
-import io.minikafka.broker.connection.FirstRead;
 import io.minikafka.broker.connection.MemoryBudget;
 import io.minikafka.broker.connection.OpenConnections;
 import io.minikafka.broker.disk.FaultyDisk;
@@ -147,7 +146,6 @@ public final class ReplicaBroker {
                 network,
                 FileSystem.local().openFiles(),
                 loops,
-                FirstRead::new,
                 new OpenConnections(BrokerClock.system(), new MemoryBudget(1 << 30)));
         port = server.listen(
                         network.host(), network.port(), TestListener.of(new Protocols(rpc, rpc, rpc, Optional.empty())))
