@@ -5,12 +5,5 @@ package io.minikafka.wire;
  *
  * @param firstFlexibleVersion the first version with compact lengths and tagged fields; {@link Short#MAX_VALUE} if there
  *     is none
- * @param latestVersionUnstable whether {@code highestVersion} may still change; Apache Kafka does not offer it then
  */
-public record ApiSpec(
-        int key,
-        String name,
-        int lowestVersion,
-        int highestVersion,
-        int firstFlexibleVersion,
-        boolean latestVersionUnstable) {}
+public record ApiSpec(int key, String name, int lowestVersion, int highestVersion, int firstFlexibleVersion) {}

@@ -168,7 +168,6 @@ final class MessagesTest {
             assertThat(api.name()).isEqualTo(kafka.name);
             assertThat(api.lowestVersion()).isEqualTo(kafka.lowestSupportedVersion());
             assertThat(api.highestVersion()).isEqualTo(kafka.highestSupportedVersion(true));
-            assertThat(api.latestVersionUnstable()).isEqualTo(kafka.latestVersionUnstable());
             for (int version = api.lowestVersion(); version <= api.highestVersion(); version++) {
                 int header = version >= api.firstFlexibleVersion() ? 2 : 1;
                 assertThat(header).as(api.toString()).isEqualTo(kafka.requestHeaderVersion((short) version));

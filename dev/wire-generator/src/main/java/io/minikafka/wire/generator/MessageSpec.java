@@ -20,8 +20,6 @@ final class MessageSpec {
 
     final VersionRange versions;
     final VersionRange flexibleVersions;
-    /** Whether Apache Kafka still changes the highest version, and so does not offer it to clients. */
-    final boolean latestVersionUnstable;
 
     final Side side;
     final boolean isRead;
@@ -35,7 +33,6 @@ final class MessageSpec {
         this.apiKey = json.path("apiKey").asInt(-1);
         this.versions = VersionRange.of(json.get("validVersions").asText());
         this.flexibleVersions = VersionRange.of(json.path("flexibleVersions").asText("none"));
-        this.latestVersionUnstable = json.path("latestVersionUnstable").asBoolean();
         boolean isData = json.get("type").asText().equals("data");
         boolean isRequest = name.startsWith("Request") || name.endsWith("Request");
         this.side = side;
@@ -71,14 +68,13 @@ final class MessageSpec {
 
     /** Of a request: Java code that creates its {@code ApiSpec}. */
     String apiSpec() {
-        return "new ApiSpec(%d, \"%s\", %d, %d, %d, %b)"
+        return "new ApiSpec(%d, \"%s\", %d, %d, %d)"
                 .formatted(
                         apiKey,
                         apiName(),
                         versions.lowest(),
                         versions.highest(),
-                        flexibleVersions.isEmpty() ? Short.MAX_VALUE : flexibleVersions.lowest(),
-                        latestVersionUnstable);
+                        flexibleVersions.isEmpty() ? Short.MAX_VALUE : flexibleVersions.lowest());
     }
 
     /** The struct that is the type of {@code field}, which is a field of {@code parent}. */
