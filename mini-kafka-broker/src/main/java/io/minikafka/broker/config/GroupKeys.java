@@ -1,6 +1,7 @@
 package io.minikafka.broker.config;
 
 import io.minikafka.broker.group.model.GroupConfig;
+import io.minikafka.broker.group.model.LiveSettings;
 import io.minikafka.broker.group.model.MigrationPolicy;
 import io.minikafka.broker.overload.HeapBudgets;
 import io.minikafka.broker.topic.config.DeletionKeys;
@@ -124,17 +125,17 @@ final class GroupKeys {
                     + MAX_SESSION_MS.name() + ", which is " + s.get(MAX_SESSION_MS));
         }
         return new GroupConfig(
-                        Math.max(1, s.get(MIN_SESSION_MS)),
-                        s.get(MAX_SESSION_MS),
-                        s.get(CONSUMER_SESSION_MS),
-                        s.get(HEARTBEAT_MS),
-                        s.get(INITIAL_REBALANCE_DELAY_MS),
-                        new GroupConfig.Limits(
-                                s.get(GROUP_MAX_SIZE), s.get(OFFSET_METADATA_MAX_BYTES), groupMemoryBytes(s)),
-                        new GroupConfig.Expiry(
-                                Duration.ofMinutes(s.get(DeletionKeys.OFFSETS_RETENTION_MINUTES)),
-                                Intervals.of(s.get(OFFSETS_CHECK_MS))))
-                .with(s.get(MIGRATION_POLICY));
+                Math.max(1, s.get(MIN_SESSION_MS)),
+                s.get(MAX_SESSION_MS),
+                s.get(CONSUMER_SESSION_MS),
+                s.get(HEARTBEAT_MS),
+                s.get(INITIAL_REBALANCE_DELAY_MS),
+                new GroupConfig.Limits(s.get(GROUP_MAX_SIZE), s.get(OFFSET_METADATA_MAX_BYTES), groupMemoryBytes(s)),
+                new GroupConfig.Expiry(
+                        Duration.ofMinutes(s.get(DeletionKeys.OFFSETS_RETENTION_MINUTES)),
+                        Intervals.of(s.get(OFFSETS_CHECK_MS))),
+                s.get(MIGRATION_POLICY),
+                LiveSettings.DEFAULTS);
     }
 
     /** Whether Kafka's clients may use {@code group.protocol=consumer}. As in Kafka, the classic protocol cannot be disabled. */

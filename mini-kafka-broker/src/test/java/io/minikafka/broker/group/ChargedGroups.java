@@ -34,7 +34,7 @@ public final class ChargedGroups {
     private final GroupHarness harness;
 
     ChargedGroups(long memoryBytes) {
-        harness = new GroupHarness(new GroupConfig(
+        harness = new GroupHarness(TestGroupConfig.of(
                         1_000,
                         1_800_000,
                         45_000,

@@ -51,7 +51,7 @@ final class ClassicDisconnectTest extends ClassicTestBase {
 
     @Test
     void idsOfClosedConnectionsKeepNoMemberOutOfAFullGroup() {
-        GroupHarness small = new GroupHarness(new GroupConfig(
+        GroupHarness small = new GroupHarness(TestGroupConfig.of(
                 1_000, 10_000, 7_000, 3_000, 100, new GroupConfig.Limits(1, 16, 64 << 20), GroupHarness.EXPIRY));
         ClassicTestMember gone = disconnectedWithId(small);
         small.clock.advanceMs(300);

@@ -45,7 +45,7 @@ final class GroupCoordinatorTest {
             null, new DefaultThreadFactory("group-test", true), QUEUE, RejectedExecutionHandlers.reject());
     private final TestClock clock = TestClock.standing();
     private final GroupCoordinator coordinator = new GroupCoordinator(
-            new GroupConfig(
+            TestGroupConfig.of(
                     100, 10_000, 45_000, 3_000, 0, new GroupConfig.Limits(10, 100, 1 << 20), GroupHarness.EXPIRY),
             new MemoryTopic(),
             partition -> new Fetch.Offsets(0, 0, 0),

@@ -62,7 +62,8 @@ public final class GroupHarness {
     }
 
     GroupHarness(LiveSettings live) {
-        this(new GroupConfig(1_000, 1_800_000, 45_000, 3_000, 100, new GroupConfig.Limits(1_000, 16, 64 << 20), EXPIRY)
+        this(TestGroupConfig.of(
+                        1_000, 1_800_000, 45_000, 3_000, 100, new GroupConfig.Limits(1_000, 16, 64 << 20), EXPIRY)
                 .with(live));
     }
 

@@ -140,7 +140,7 @@ final class GroupMembershipTest {
 
     @Test
     void aMemberThatRequestsNoSessionTimeoutGetsTheBrokers() {
-        GroupHarness broker = new GroupHarness(new GroupConfig(
+        GroupHarness broker = new GroupHarness(TestGroupConfig.of(
                 1_000, 10_000, 7_000, 3_000, 100, new GroupConfig.Limits(2, 16, 64 << 20), GroupHarness.EXPIRY));
         MemberHeartbeat join = MemberHeartbeat.ofKafka(
                 new MemberIdentity("a", Optional.empty(), "client", "host"),
@@ -233,7 +233,7 @@ final class GroupMembershipTest {
 
     @Test
     void refusesMoreMembersThanAGroupMayHave() {
-        GroupHarness small = new GroupHarness(new GroupConfig(
+        GroupHarness small = new GroupHarness(TestGroupConfig.of(
                 1_000, 10_000, 45_000, 3_000, 100, new GroupConfig.Limits(2, 16, 64 << 20), GroupHarness.EXPIRY));
         small.joined("a");
         small.joined("b");

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Groups that want more memory than there is: they are refused, and stop neither others nor the next start. */
 final class GroupMemoryTest {
     private static GroupHarness harness(long memoryBytes) {
-        return new GroupHarness(new GroupConfig(
+        return new GroupHarness(TestGroupConfig.of(
                 1_000,
                 1_800_000,
                 45_000,

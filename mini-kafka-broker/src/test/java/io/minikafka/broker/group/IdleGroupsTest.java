@@ -22,7 +22,7 @@ final class IdleGroupsTest {
     private static final long MEMORY_BYTES = 64 << 10;
     private static final long DAY_MS = Duration.ofDays(1).toMillis();
 
-    private final GroupHarness harness = new GroupHarness(new GroupConfig(
+    private final GroupHarness harness = new GroupHarness(TestGroupConfig.of(
             1_000,
             1_800_000,
             45_000,

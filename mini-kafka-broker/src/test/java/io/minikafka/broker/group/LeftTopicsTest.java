@@ -23,7 +23,7 @@ final class LeftTopicsTest implements RecordTimes {
     private static final TopicPartition REFUND = new TopicPartition("refunds", 0);
     private static final long DAY_MS = Duration.ofDays(1).toMillis();
 
-    private final GroupHarness harness = new GroupHarness(new GroupConfig(
+    private final GroupHarness harness = new GroupHarness(TestGroupConfig.of(
             1_000,
             1_800_000,
             45_000,

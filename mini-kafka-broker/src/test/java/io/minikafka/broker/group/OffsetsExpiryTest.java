@@ -423,7 +423,7 @@ final class OffsetsExpiryTest {
     @Test
     void expiryOfManyGroupsLetsOtherRequestsInBetween() {
         long retentionMs = 10 * CHECK_MS;
-        harness = new GroupHarness(new GroupConfig(
+        harness = new GroupHarness(TestGroupConfig.of(
                 1_000,
                 1_800_000,
                 45_000,

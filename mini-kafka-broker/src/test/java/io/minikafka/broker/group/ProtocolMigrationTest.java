@@ -198,7 +198,7 @@ final class ProtocolMigrationTest extends ClassicTestBase {
     @ParameterizedTest
     @CsvSource({"BIDIRECTIONAL, true", "UPGRADE, true", "DOWNGRADE, false", "DISABLED, false"})
     void thePolicyDecidesOnAnUpgrade(MigrationPolicy policy, boolean upgrades) {
-        harness = new GroupHarness(harness.config.with(policy));
+        harness = new GroupHarness(TestGroupConfig.with(harness.config, policy));
         leader(CUSTOM, 0);
 
         if (upgrades) {
@@ -212,7 +212,7 @@ final class ProtocolMigrationTest extends ClassicTestBase {
     @ParameterizedTest
     @CsvSource({"BIDIRECTIONAL, classic", "UPGRADE, consumer", "DOWNGRADE, classic"})
     void thePolicyDecidesOnADowngrade(MigrationPolicy policy, String type) {
-        harness = new GroupHarness(harness.config.with(policy));
+        harness = new GroupHarness(TestGroupConfig.with(harness.config, policy));
         TestMember consumer = harness.joined("new");
         member(CUSTOM).joinAsBrokerSays();
 
@@ -223,7 +223,7 @@ final class ProtocolMigrationTest extends ClassicTestBase {
 
     @Test
     void noClassicMemberJoinsAConsumerGroupIfMigrationIsDisabled() {
-        harness = new GroupHarness(harness.config.with(MigrationPolicy.DISABLED));
+        harness = new GroupHarness(TestGroupConfig.with(harness.config, MigrationPolicy.DISABLED));
         harness.joined("new");
 
         assertRefused(ErrorCode.INCONSISTENT_GROUP_PROTOCOL, member().join()::joined);

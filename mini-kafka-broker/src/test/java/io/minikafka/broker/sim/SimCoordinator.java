@@ -2,6 +2,7 @@ package io.minikafka.broker.sim;
 
 import io.minikafka.broker.coordinator.CoordinatorClock;
 import io.minikafka.broker.group.GroupCoordinator;
+import io.minikafka.broker.group.TestGroupConfig;
 import io.minikafka.broker.group.model.GroupConfig;
 import io.minikafka.broker.group.model.GroupTopic;
 import io.minikafka.broker.group.model.GroupTopics;
@@ -72,7 +73,7 @@ final class SimCoordinator {
         this.broker = broker;
         SimClock clock = new SimClock(broker);
         groups = new GroupCoordinator(
-                new GroupConfig(
+                TestGroupConfig.of(
                         (int) broker.world.sessionTimeoutMs,
                         60_000,
                         45_000,

@@ -20,27 +20,6 @@ public record GroupConfig(
         Expiry expiry,
         MigrationPolicy migration,
         LiveSettings live) {
-    /** Groups may change their type in both directions, and none has settings of its own. */
-    public GroupConfig(
-            int minSessionTimeoutMs,
-            int maxSessionTimeoutMs,
-            int consumerSessionTimeoutMs,
-            int heartbeatIntervalMs,
-            int initialRebalanceDelayMs,
-            Limits limits,
-            Expiry expiry) {
-        this(
-                minSessionTimeoutMs,
-                maxSessionTimeoutMs,
-                consumerSessionTimeoutMs,
-                heartbeatIntervalMs,
-                initialRebalanceDelayMs,
-                limits,
-                expiry,
-                MigrationPolicy.BIDIRECTIONAL,
-                LiveSettings.DEFAULTS);
-    }
-
     /**
      * What groups may take.
      *
@@ -83,19 +62,6 @@ public record GroupConfig(
                 expiry,
                 migration,
                 newLive);
-    }
-
-    public GroupConfig with(MigrationPolicy newMigration) {
-        return new GroupConfig(
-                minSessionTimeoutMs,
-                maxSessionTimeoutMs,
-                consumerSessionTimeoutMs,
-                heartbeatIntervalMs,
-                initialRebalanceDelayMs,
-                limits,
-                expiry,
-                newMigration,
-                live);
     }
 
     /** Of the members of one consumer group that name none. */

@@ -22,6 +22,7 @@ import io.minikafka.broker.group.GroupLag;
 import io.minikafka.broker.group.GroupsOfKind;
 import io.minikafka.broker.group.LeaderLag;
 import io.minikafka.broker.group.OffsetReset;
+import io.minikafka.broker.group.TestGroupConfig;
 import io.minikafka.broker.group.model.GroupConfig;
 import io.minikafka.broker.group.model.GroupType;
 import io.minikafka.broker.group.offsets.OffsetMove;
@@ -453,7 +454,7 @@ final class QueueStoreTest {
 
     @Test
     void aGroupAboveItsMemoryHasItsWritesStoredAndItsLeadersTold() {
-        harness = new GroupHarness(new GroupConfig(
+        harness = new GroupHarness(TestGroupConfig.of(
                 1_000, 60_000, 45_000, 3_000, 0, new GroupConfig.Limits(10, 16, 13_600), GroupHarness.EXPIRY));
         String owner = load(0).head().owner();
         Page large = new Page(0, List.of(), List.of(new DeadRun(1, 1, 1, "x".repeat(1_000))));

@@ -12,6 +12,7 @@ import io.minikafka.broker.group.GroupHarness;
 import io.minikafka.broker.group.GroupLag;
 import io.minikafka.broker.group.LeaderLag;
 import io.minikafka.broker.group.TestConnection;
+import io.minikafka.broker.group.TestGroupConfig;
 import io.minikafka.broker.group.classic.MemberIdentity;
 import io.minikafka.broker.group.model.GroupConfig;
 import io.minikafka.broker.group.model.GroupType;
@@ -55,7 +56,7 @@ final class ShareMembersTest {
         }
     };
 
-    private final GroupHarness harness = new GroupHarness(new GroupConfig(
+    private final GroupHarness harness = new GroupHarness(TestGroupConfig.of(
                     1_000, 60_000, 45_000, 3_000, 0, new GroupConfig.Limits(10, 16, 100_000), GroupHarness.EXPIRY)
             .with(live));
 
