@@ -8,7 +8,6 @@ import io.minikafka.broker.group.model.GroupType;
 import io.minikafka.broker.group.offsets.LeaderOffsets;
 import io.minikafka.broker.group.offsets.OffsetMove;
 import io.minikafka.broker.log.segment.TimestampOffset;
-import io.minikafka.broker.records.OffsetLookup;
 import io.minikafka.broker.records.OffsetSearch;
 import io.minikafka.broker.request.EachElement;
 import io.minikafka.broker.request.Exchange;
@@ -16,6 +15,7 @@ import io.minikafka.broker.request.Handler;
 import io.minikafka.broker.request.Offload;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
+import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.ResourceType;
@@ -35,7 +35,7 @@ import java.util.function.Function;
  *
  * @param others finds offsets in partitions that this broker does not lead
  */
-public record AlterOffsetsHandler(OffsetLookup lookup, LeaderOffsets others, GroupCoordinator groups, Offload offload)
+public record AlterOffsetsHandler(TopicRegistry topics, LeaderOffsets others, GroupCoordinator groups, Offload offload)
         implements Handler<AlterOffsets.Request, AlterOffsets.Result> {
     @Override
     public void handle(AlterOffsets.Request request, Exchange<AlterOffsets.Result> exchange) {
@@ -106,7 +106,8 @@ public record AlterOffsetsHandler(OffsetLookup lookup, LeaderOffsets others, Gro
     }
 
     private OffsetMove move(Access access, AlterOffsets.Partition asked, OffsetSearch search) {
-        Partition partition = lookup.partition(access, AclOperation.READ, asked.partition, Optional.empty());
+        Partition partition = topics.partition(access, AclOperation.READ, asked.partition);
+        partition.requireInService();
         int epoch = partition.leaderEpoch();
         long logStart = partition.logStartOffset();
         long logEnd = partition.latestOffset(IsolationLevel.READ_UNCOMMITTED);

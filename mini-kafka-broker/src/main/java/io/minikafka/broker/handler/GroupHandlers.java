@@ -4,11 +4,11 @@ import io.minikafka.broker.group.GroupCoordinator;
 import io.minikafka.broker.group.GroupLag;
 import io.minikafka.broker.group.offsets.LeaderOffsets;
 import io.minikafka.broker.group.offsets.RedriveCommits;
-import io.minikafka.broker.records.OffsetLookup;
 import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.Handler;
 import io.minikafka.broker.request.HandlerSet;
 import io.minikafka.broker.security.Access;
+import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.common.Redrive;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.ConsumerGroupHeartbeat;
@@ -31,7 +31,7 @@ import java.util.function.BooleanSupplier;
 public record GroupHandlers(
         GroupCoordinator groups,
         GroupLag lag,
-        OffsetLookup offsets,
+        TopicRegistry topics,
         LeaderOffsets otherOffsets,
         BooleanSupplier allCoordinated)
         implements HandlerSet {
@@ -54,7 +54,7 @@ public record GroupHandlers(
                 .with(ApiMethod.DELETE_OFFSETS, Handler.of(groups::deleteOffsets))
                 .with(
                         ApiMethod.ALTER_OFFSETS,
-                        new AlterOffsetsHandler(offsets, otherOffsets, groups, dispatcher.offload()));
+                        new AlterOffsetsHandler(topics, otherOffsets, groups, dispatcher.offload()));
     }
 
     private CompletableFuture<ListGroups.Result> list(Access access, ListGroups.Request request) {

@@ -8,6 +8,7 @@ import io.minikafka.broker.request.Offload;
 import io.minikafka.broker.request.YieldException;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
+import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.ListOffsets;
@@ -18,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** {@code listOffsets}. */
-record ListOffsetsHandler(OffsetLookup lookup, Offload offload)
+record ListOffsetsHandler(TopicRegistry topics, Offload offload)
         implements Handler<ListOffsets.Request, ListOffsets.Result> {
     /** Their offsets are found in the time that it takes to change a topic. */
     private static final int PARTITIONS_PER_CHANGE = 10;
@@ -55,7 +56,8 @@ record ListOffsetsHandler(OffsetLookup lookup, Offload offload)
 
     private ListOffsets.Found find(
             Access access, ListOffsets.Partition asked, IsolationLevel isolation, OffsetSearch search) {
-        Partition partition = lookup.partition(access, AclOperation.DESCRIBE, asked.partition, asked.topicId);
+        Partition partition = topics.partition(access, AclOperation.DESCRIBE, asked.partition, asked.topicId);
+        partition.requireInService();
         if (asked.timestamp == ListOffsets.EARLIEST) {
             return found(partition, partition.records().earliestOffset(), -1);
         }

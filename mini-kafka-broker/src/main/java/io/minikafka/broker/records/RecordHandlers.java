@@ -80,6 +80,6 @@ public final class RecordHandlers implements HandlerSet {
                         ApiMethod.FETCH,
                         new FetchHandler(
                                 registry, json, dispatcher.offload(), dispatcher.requests()::nanos, followers, schemas))
-                .with(ApiMethod.LIST_OFFSETS, new ListOffsetsHandler(new OffsetLookup(registry), dispatcher.offload()));
+                .with(ApiMethod.LIST_OFFSETS, new ListOffsetsHandler(registry, dispatcher.offload()));
     }
 }

@@ -16,7 +16,6 @@ import io.minikafka.broker.metadata.PartitionLeaders;
 import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.metrics.GroupMetrics;
 import io.minikafka.broker.metrics.Sampler;
-import io.minikafka.broker.records.OffsetLookup;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.topic.LostRecords;
@@ -176,11 +175,7 @@ final class GroupStart {
         context.onWatch(sampler::runAlways);
         context.dispatcher
                 .with(new GroupHandlers(
-                        groups,
-                        lag,
-                        new OffsetLookup(registry),
-                        otherOffsets,
-                        () -> groups.isReady() && allGroupsHaveLeaders()))
+                        groups, lag, registry, otherOffsets, () -> groups.isReady() && allGroupsHaveLeaders()))
                 .with(new HistoryHandler(sampler::history));
         context.metrics.with(new GroupMetrics(sampler, lag::unobserved));
     }

@@ -13,7 +13,6 @@ import io.minikafka.broker.kafka.KafkaFrames;
 import io.minikafka.broker.kafka.KafkaHandlers;
 import io.minikafka.broker.kafka.SessionBudget;
 import io.minikafka.broker.records.BatchWriter;
-import io.minikafka.broker.records.OffsetLookup;
 import io.minikafka.broker.request.BrokerAddresses;
 import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.ClientLogin;
@@ -73,7 +72,7 @@ public final class KafkaService implements ProtocolService {
         new MetadataApi(topics).addTo(handlers);
         new ProduceApi(topics, writer, coordinators.entry(), batchingPauseMs).addTo(handlers);
         new FetchApi(topics, dispatcher.requests()::nanos).addTo(handlers);
-        new OffsetApi(new OffsetLookup(topics)).addTo(handlers);
+        new OffsetApi(topics).addTo(handlers);
         new TransactionApi(coordinators.transactions(), topics).addTo(handlers);
         new TxnOffsetCommitApi(new TransactionalOffsets(coordinators.entry(), groups), topics).addTo(handlers);
         new TransactionAdminApi(coordinators.transactions()).addTo(handlers);

@@ -9,11 +9,11 @@ import io.minikafka.broker.kafka.KafkaHandlers;
 import io.minikafka.broker.kafka.Messages.Setter;
 import io.minikafka.broker.log.EpochEnd;
 import io.minikafka.broker.log.segment.TimestampOffset;
-import io.minikafka.broker.records.OffsetLookup;
 import io.minikafka.broker.records.OffsetSearch;
 import io.minikafka.broker.records.ReaderEpochs;
 import io.minikafka.broker.request.YieldException;
 import io.minikafka.broker.topic.Partition;
+import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.acl.AclOperation;
@@ -31,12 +31,11 @@ import io.minikafka.wire.message.OffsetForLeaderEpochRequest.OffsetForLeaderTopi
 import io.minikafka.wire.message.OffsetForLeaderEpochResponse;
 import io.minikafka.wire.message.OffsetForLeaderEpochResponse.EpochEndOffset;
 import io.minikafka.wire.message.OffsetForLeaderEpochResponse.OffsetForLeaderTopicResult;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
 /** ListOffsets and OffsetForLeaderEpoch: finds offsets by time, by place and by leader epoch. */
-record OffsetApi(OffsetLookup lookup) {
+record OffsetApi(TopicRegistry topics) {
     private static final long LATEST = -1;
     private static final long EARLIEST = -2;
     private static final long MAX_TIMESTAMP = -3;
@@ -51,7 +50,6 @@ record OffsetApi(OffsetLookup lookup) {
     private static final int LEADER_EPOCHS = 4;
 
     private static final TimestampOffset NOTHING = new TimestampOffset(-1, -1);
-    private static final Optional<String> NO_ID = Optional.empty();
 
     void addTo(KafkaHandlers handlers) {
         handlers.add(
@@ -86,8 +84,7 @@ record OffsetApi(OffsetLookup lookup) {
                 if (repeated.contains(id)) {
                     throw Elements.namedTwice("partition " + id);
                 }
-                Partition partition = lookup.partition(call.client().access(), AclOperation.DESCRIBE, id, NO_ID);
-                ReaderEpochs.check(partition, asked.currentLeaderEpoch);
+                Partition partition = partition(call, id, asked.currentLeaderEpoch);
                 checkTimestamp(asked.timestamp, call.version());
                 TimestampOffset found = find(partition, asked.timestamp, isolation, search);
                 if (call.version() >= LEADER_EPOCHS && found.offset() >= 0) {
@@ -103,6 +100,13 @@ record OffsetApi(OffsetLookup lookup) {
         });
         search.yieldIfDeferred();
         call.reply(response);
+    }
+
+    private Partition partition(KafkaCall<?> call, TopicPartition id, int currentLeaderEpoch) {
+        Partition partition = topics.partition(call.client().access(), AclOperation.DESCRIBE, id);
+        partition.requireInService();
+        ReaderEpochs.check(partition, currentLeaderEpoch);
+        return partition;
     }
 
     /** Negative timestamps stand for certain offsets. */
@@ -171,8 +175,7 @@ record OffsetApi(OffsetLookup lookup) {
         call.reply(epochEnds(request, (topic, asked, answer) -> {
             try {
                 TopicPartition id = new TopicPartition(topic.topic, asked.partition);
-                Partition partition = lookup.partition(call.client().access(), AclOperation.DESCRIBE, id, NO_ID);
-                ReaderEpochs.check(partition, asked.currentLeaderEpoch);
+                Partition partition = partition(call, id, asked.currentLeaderEpoch);
                 if (asked.leaderEpoch == partition.leaderEpoch()) {
                     answer.leaderEpoch = asked.leaderEpoch;
                     answer.endOffset = partition.highWatermark();
