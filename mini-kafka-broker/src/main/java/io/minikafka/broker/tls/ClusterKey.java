@@ -99,15 +99,6 @@ public final class ClusterKey {
         return Set.copyOf(all);
     }
 
-    /**
-     * Makes a new key in {@code file}, which only its owner can read.
-     *
-     * @param certificate gets the certificate, by which clients can trust all brokers with {@code tls=auto}
-     */
-    public static void make(Path file, Path certificate) throws IOException {
-        ClusterKeyFiles.make(file, certificate);
-    }
-
     /** Where {@code new-cluster-key} puts the certificate of a key. */
     public static Path certificateOf(Path file) {
         return file.resolveSibling(file.getFileName().toString().replaceAll("\\.[^.]*$", "") + ".pem");

@@ -20,7 +20,12 @@ public final class ClusterKeyFiles {
 
     private ClusterKeyFiles() {}
 
-    static void make(Path file, Path certificate) throws IOException {
+    /**
+     * Makes a new key in {@code file}, which only its owner can read.
+     *
+     * @param certificate gets the certificate, by which clients can trust all brokers with {@code tls=auto}
+     */
+    public static void make(Path file, Path certificate) throws IOException {
         try (DraftFolder drafts = DraftFolder.in(file.toAbsolutePath().getParent())) {
             KeyStore.PrivateKeyEntry key = newKey(drafts);
             write(drafts, key, Set.of(key.getCertificate()), file, certificate);

@@ -1,6 +1,7 @@
 package io.minikafka.broker.tool;
 
 import io.minikafka.broker.tls.ClusterKey;
+import io.minikafka.broker.tls.ClusterKeyFiles;
 import io.minikafka.common.config.ConfigException;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -37,7 +38,7 @@ public final class NewClusterKey {
         }
         Path certificate = ClusterKey.certificateOf(file);
         try {
-            ClusterKey.make(file, certificate);
+            ClusterKeyFiles.make(file, certificate);
         } catch (IOException | ConfigException e) {
             err.println("new-cluster-key: " + e.getMessage());
             return ExitStatus.FAILED;

@@ -35,7 +35,7 @@ final class ClusterKeyTest {
 
     private Path make(String name) throws IOException {
         Path file = folder.resolve(name + ".p12");
-        ClusterKey.make(file, folder.resolve(name + ".pem"));
+        ClusterKeyFiles.make(file, folder.resolve(name + ".pem"));
         return file;
     }
 

@@ -102,7 +102,7 @@ final class MadeCertificateTest {
     @Test
     void itFollowsTheKeyOfTheCluster() throws Exception {
         start();
-        ClusterKey.make(folder.resolve("k.p12"), folder.resolve("k.pem"));
+        ClusterKeyFiles.make(folder.resolve("k.p12"), folder.resolve("k.pem"));
         cluster = Optional.of(new ClusterKey(folder.resolve("k.p12"), Optional.empty()));
 
         X509Certificate signed = start();

@@ -2,7 +2,7 @@ package io.minikafka.it.age;
 
 import io.minikafka.broker.Broker;
 import io.minikafka.broker.disk.FaultyDisk;
-import io.minikafka.broker.tls.ClusterKey;
+import io.minikafka.broker.tls.ClusterKeyFiles;
 import io.minikafka.it.TestBroker;
 import io.minikafka.testing.FreePorts;
 import java.io.IOException;
@@ -52,7 +52,7 @@ final class AgingBrokers implements AutoCloseable {
     }
 
     void startAll() throws IOException {
-        ClusterKey.make(folder.resolve("cluster.p12"), folder.resolve("cluster.pem"));
+        ClusterKeyFiles.make(folder.resolve("cluster.p12"), folder.resolve("cluster.pem"));
         ids().stream()
                 .map(id -> CompletableFuture.runAsync(() -> start(id), task -> new Thread(task, "start").start()))
                 .toList()

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.broker.log.CapturedLog;
-import io.minikafka.broker.tls.ClusterKey;
+import io.minikafka.broker.tls.ClusterKeyFiles;
 import io.minikafka.broker.tool.LeaveCluster;
 import io.minikafka.common.tls.TrustStore;
 import io.minikafka.doubles.RawClient;
@@ -160,7 +160,7 @@ final class ClusterRoundsTest {
 
     @Test
     void brokersWithLoginsSaveBesideANodeThatIsOnlyAController() throws Exception {
-        ClusterKey.make(folder.resolve("cluster.p12"), folder.resolve("cluster.pem"));
+        ClusterKeyFiles.make(folder.resolve("cluster.p12"), folder.resolve("cluster.pem"));
         try (ClusterNodes nodes = new ClusterNodes(folder, 3)) {
             nodes.setAll("cluster.brokers", null);
             nodes.setAll("controller.quorum.voters", "1@127.0.0.1:" + nodes.port(1));

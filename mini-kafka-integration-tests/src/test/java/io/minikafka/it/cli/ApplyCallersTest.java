@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.Broker;
 import io.minikafka.broker.TestCluster;
-import io.minikafka.broker.tls.ClusterKey;
+import io.minikafka.broker.tls.ClusterKeyFiles;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Terminals;
 import io.minikafka.it.TestBroker;
@@ -85,7 +85,7 @@ final class ApplyCallersTest {
     @Test
     void theOwnerOfAJsonWebTokenIsNotLockedOutOfACluster() throws Exception {
         IdentityProvider provider = new IdentityProvider(folder);
-        ClusterKey.make(folder.resolve("cluster.p12"), folder.resolve("cluster.pem"));
+        ClusterKeyFiles.make(folder.resolve("cluster.p12"), folder.resolve("cluster.pem"));
         Map<String, String> settings = new HashMap<>(Map.of(
                 "offsets.topic.num.partitions", "1",
                 "authentication", "required",

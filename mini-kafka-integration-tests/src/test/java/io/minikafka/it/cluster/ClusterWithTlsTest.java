@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minikafka.broker.tls.ClusterKey;
+import io.minikafka.broker.tls.ClusterKeyFiles;
 import io.minikafka.it.RatisCluster;
 import io.minikafka.testing.FreePorts;
 import java.io.IOException;
@@ -54,7 +55,7 @@ final class ClusterWithTlsTest {
     @BeforeAll
     @Timeout(240)
     static void startCluster() throws IOException {
-        ClusterKey.make(folder.resolve("cluster.p12"), folder.resolve("cluster.pem"));
+        ClusterKeyFiles.make(folder.resolve("cluster.p12"), folder.resolve("cluster.pem"));
         cluster = new RatisCluster(
                 folder,
                 PORTS,

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.broker.Broker;
 import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.broker.tls.ClusterKey;
+import io.minikafka.broker.tls.ClusterKeyFiles;
 import io.minikafka.common.tls.TrustStore;
 import io.minikafka.doubles.BrokerProcess;
 import io.minikafka.doubles.RawClient;
@@ -59,7 +60,7 @@ final class KeyRotationTest {
 
     @Test
     void theClusterRunsThroughTheStepsAndThenTheOldKeyAdmitsNobody() throws Exception {
-        ClusterKey.make(key(0), ClusterKey.certificateOf(key(0)));
+        ClusterKeyFiles.make(key(0), ClusterKey.certificateOf(key(0)));
         IDS.stream()
                 .map(id -> CompletableFuture.runAsync(() -> start(id, 0), task -> new Thread(task).start()))
                 .toList()

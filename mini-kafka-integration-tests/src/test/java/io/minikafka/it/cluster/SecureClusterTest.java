@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.broker.tls.ClusterKey;
+import io.minikafka.broker.tls.ClusterKeyFiles;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.tls.TrustStore;
 import io.minikafka.consumer.MiniKafkaConsumer;
@@ -81,7 +82,7 @@ final class SecureClusterTest {
         alwaysOnJava.add(0, Executable.ON_JAVA); // the executable has no netty-tcnative
         cluster.node(2).program(alwaysOnJava);
         cluster.node(3).program(BrokerProcess.withNativeTls());
-        ClusterKey.make(folder.resolve("cluster.p12"), folder.resolve("cluster.pem"));
+        ClusterKeyFiles.make(folder.resolve("cluster.p12"), folder.resolve("cluster.pem"));
         cluster.start(1, 2, 3);
         assertThat(cluster.process(2).err()).contains("netty-tcnative encrypts connections");
         assertThat(cluster.process(2).out()).contains("TLS certificate " + folder.resolve("cluster.pem"));
@@ -369,7 +370,7 @@ final class SecureClusterTest {
                 : RawClient.frame("{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"describeCluster\",\"params\":{}}"
                         .getBytes(StandardCharsets.UTF_8));
         Path other = folder.resolve("other-" + protocol + ".p12");
-        ClusterKey.make(other, folder.resolve("other.pem"));
+        ClusterKeyFiles.make(other, folder.resolve("other.pem"));
         ClusterKey key = new ClusterKey(folder.resolve("cluster.p12"), Optional.empty());
 
         SSLContext withoutKey = SSLContext.getInstance("TLS");

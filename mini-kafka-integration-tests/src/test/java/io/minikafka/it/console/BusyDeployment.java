@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.admin.MiniKafkaAdmin;
 import io.minikafka.broker.Broker;
 import io.minikafka.broker.TestCluster;
-import io.minikafka.broker.tls.ClusterKey;
+import io.minikafka.broker.tls.ClusterKeyFiles;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.serialization.StringDeserializer;
 import io.minikafka.common.serialization.StringSerializer;
@@ -69,7 +69,7 @@ final class BusyDeployment {
                 "cluster.keystore.location",
                 folder.resolve("cluster.p12").toString()));
         Files.createDirectories(folder);
-        ClusterKey.make(folder.resolve("cluster.p12"), folder.resolve("cluster.pem"));
+        ClusterKeyFiles.make(folder.resolve("cluster.p12"), folder.resolve("cluster.pem"));
         cluster = brokers == 1 ? null : new TestCluster(folder, brokers, settings);
         if (isCluster()) {
             cluster.start(1, 2, 3);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.broker.TestCluster;
-import io.minikafka.broker.tls.ClusterKey;
+import io.minikafka.broker.tls.ClusterKeyFiles;
 import io.minikafka.doubles.RawClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -40,7 +40,7 @@ final class ConsoleSessionTest {
     @BeforeAll
     static void startCluster() throws IOException {
         Path key = folder.resolve("cluster.p12");
-        ClusterKey.make(key, folder.resolve("cluster.pem"));
+        ClusterKeyFiles.make(key, folder.resolve("cluster.pem"));
         cluster = new TestCluster(
                 folder,
                 3,

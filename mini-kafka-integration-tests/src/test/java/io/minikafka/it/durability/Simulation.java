@@ -7,7 +7,7 @@ import ch.qos.logback.classic.Logger;
 import io.minikafka.broker.simulation.runtime.Scheduler;
 import io.minikafka.broker.simulation.runtime.SimulatedProcess;
 import io.minikafka.broker.simulation.runtime.SimulationAgent;
-import io.minikafka.broker.tls.ClusterKey;
+import io.minikafka.broker.tls.ClusterKeyFiles;
 import io.minikafka.testing.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -109,7 +109,7 @@ record Simulation(Path folder, long seed, int brokers) {
     /** Makes all runs of the series. */
     void requireSuccess(Series series) throws IOException, InterruptedException {
         if (brokers > 1 && (series == Series.CHANGES || series == Series.SYNCS_OF_CHANGES)) {
-            ClusterKey.make(folder.resolve(CLUSTER_KEY), folder.resolve("cluster.pem"));
+            ClusterKeyFiles.make(folder.resolve(CLUSTER_KEY), folder.resolve("cluster.pem"));
         }
 
         List<String> outcomes = outcomes(series);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minikafka.broker.Broker;
 import io.minikafka.broker.config.BrokerConfig;
-import io.minikafka.broker.tls.ClusterKey;
+import io.minikafka.broker.tls.ClusterKeyFiles;
 import io.minikafka.common.tls.KeyStoreFile;
 import io.minikafka.it.TestBroker;
 import java.io.IOException;
@@ -45,7 +45,7 @@ final class InlinePemTest {
 
     @BeforeAll
     static void makeKey() throws IOException {
-        ClusterKey.make(made.resolve("key.p12"), made.resolve("key.pem"));
+        ClusterKeyFiles.make(made.resolve("key.p12"), made.resolve("key.pem"));
         byte[] encoded = KeyStoreFile.read(made.resolve("key.p12"), "PKCS12", "mini-kafka", "")
                 .get(0)
                 .getPrivateKey()

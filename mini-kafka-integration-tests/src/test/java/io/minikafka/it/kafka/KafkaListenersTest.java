@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.broker.Broker;
-import io.minikafka.broker.tls.ClusterKey;
+import io.minikafka.broker.tls.ClusterKeyFiles;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.tls.TrustStore;
 import io.minikafka.doubles.RawClient;
@@ -120,7 +120,7 @@ final class KafkaListenersTest {
     @Test
     void aCertificateNamesTheUserOnlyWhereThereAreNoLogins() throws Exception {
         Path key = data.resolve("client.p12");
-        ClusterKey.make(key, data.resolve("client.pem"));
+        ClusterKeyFiles.make(key, data.resolve("client.pem"));
         int sasl = FreePorts.choose(1).get(0);
         try (Broker broker = TestBroker.start(
                 data.resolve("data"),

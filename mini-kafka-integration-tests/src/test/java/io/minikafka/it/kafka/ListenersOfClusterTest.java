@@ -10,7 +10,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.broker.Broker;
-import io.minikafka.broker.tls.ClusterKey;
+import io.minikafka.broker.tls.ClusterKeyFiles;
 import io.minikafka.doubles.RawClient;
 import io.minikafka.doubles.RawHttp;
 import io.minikafka.it.TestBroker;
@@ -206,7 +206,7 @@ final class ListenersOfClusterTest {
     @Test
     void brokersWithAKeyKnowEachOtherAtAPlaintextListenerWhereOthersAreAnonymous() throws Exception {
         Path key = folder.resolve("cluster.p12");
-        ClusterKey.make(key, folder.resolve("cluster.pem"));
+        ClusterKeyFiles.make(key, folder.resolve("cluster.pem"));
         start(
                 "SASL_PLAINTEXT",
                 ANN,

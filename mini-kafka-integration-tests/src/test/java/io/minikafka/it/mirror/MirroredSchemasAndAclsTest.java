@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.minikafka.admin.MiniKafkaAdmin;
 import io.minikafka.broker.Broker;
 import io.minikafka.broker.TestCluster;
-import io.minikafka.broker.tls.ClusterKey;
+import io.minikafka.broker.tls.ClusterKeyFiles;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclFilter;
 import io.minikafka.common.acl.AclOperation;
@@ -67,7 +67,7 @@ final class MirroredSchemasAndAclsTest {
     @Test
     void theyReachAClusterWhileItCopiesAndALastTimeAtThePromotion() throws Exception {
         Path key = folder.resolve("cluster.p12");
-        ClusterKey.make(key, folder.resolve("cluster.pem"));
+        ClusterKeyFiles.make(key, folder.resolve("cluster.pem"));
         Map<String, String> settings = Map.of(
                 "authentication",
                 "required",

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minikafka.broker.Broker;
 import io.minikafka.broker.TestCluster;
-import io.minikafka.broker.tls.ClusterKey;
+import io.minikafka.broker.tls.ClusterKeyFiles;
 import io.minikafka.doubles.RawClient;
 import io.minikafka.it.TestBroker;
 import java.io.IOException;
@@ -78,7 +78,7 @@ final class SourcePasswordTest {
     @Test
     void withAKeyOnlyBrokersGetItAlthoughClientsNeedNoLogin() throws IOException {
         Path key = folder.resolve("cluster.p12");
-        ClusterKey.make(key, folder.resolve("cluster.pem"));
+        ClusterKeyFiles.make(key, folder.resolve("cluster.pem"));
         Map<String, String> settings =
                 Map.of("cluster.keystore.location", key.toString(), "tls", "auto", "tls.required", "false");
         try (TestCluster cluster = new TestCluster(folder, 2, settings)) {

@@ -3,7 +3,7 @@ package io.minikafka.it.network;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.minikafka.broker.tls.ClusterKey;
+import io.minikafka.broker.tls.ClusterKeyFiles;
 import io.minikafka.cli.terminal.Interrupts;
 import io.minikafka.cli.terminal.Terminals;
 import io.minikafka.common.tls.TrustStore;
@@ -74,7 +74,7 @@ final class Hosts {
     /** Encrypts the connections of brokers and clients. Call it before the first start. */
     void useTls() throws IOException, GeneralSecurityException {
         Path certificate = FILES.resolve("cluster.pem");
-        ClusterKey.make(FILES.resolve("cluster.p12"), certificate);
+        ClusterKeyFiles.make(FILES.resolve("cluster.p12"), certificate);
         processes.set("tls=auto", "cluster.keystore.location=" + FILES.resolve("cluster.p12"));
         security.putAll(Map.of(
                 "security.protocol",

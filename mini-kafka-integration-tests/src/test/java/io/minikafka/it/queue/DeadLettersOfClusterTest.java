@@ -1,7 +1,7 @@
 package io.minikafka.it.queue;
 
 import io.minikafka.broker.TestCluster;
-import io.minikafka.broker.tls.ClusterKey;
+import io.minikafka.broker.tls.ClusterKeyFiles;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -19,7 +19,7 @@ final class DeadLettersOfClusterTest extends DeadLetterScenarios {
 
     @BeforeAll
     static void start(@TempDir Path data) throws Exception {
-        ClusterKey.make(data.resolve("cluster.p12"), data.resolve("cluster.pem"));
+        ClusterKeyFiles.make(data.resolve("cluster.p12"), data.resolve("cluster.pem"));
         Map<String, String> settings = new HashMap<>(SETTINGS);
         settings.putAll(Map.of(
                 "tls",

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.Broker;
 import io.minikafka.broker.TestCluster;
-import io.minikafka.broker.tls.ClusterKey;
+import io.minikafka.broker.tls.ClusterKeyFiles;
 import io.minikafka.doubles.RawHttp;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -76,7 +76,7 @@ final class LogoutTest extends SingleSignOnTestBase {
     @Tag("process")
     void itEndsTheSessionOnEveryBrokerAlsoOnOneThatWasDown() throws IOException {
         Path key = folder.resolve("cluster.p12");
-        ClusterKey.make(key, folder.resolve("cluster.pem"));
+        ClusterKeyFiles.make(key, folder.resolve("cluster.pem"));
         Map<String, String> settings =
                 asMap(settings("cluster.keystore.location=" + key, "tls=auto", "tls.required=false"));
         try (TestCluster cluster = new TestCluster(folder.resolve("cluster"), 3, settings)) {

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.minikafka.admin.MiniKafkaAdmin;
 import io.minikafka.broker.Broker;
 import io.minikafka.broker.log.CapturedLog;
-import io.minikafka.broker.tls.ClusterKey;
+import io.minikafka.broker.tls.ClusterKeyFiles;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.doubles.RawHttp;
@@ -177,7 +177,7 @@ final class ProviderProblemsTest {
     @Tag("process")
     @Test
     void doctorAsksEachBrokerOfACluster() throws IOException {
-        ClusterKey.make(folder.resolve("cluster.p12"), folder.resolve("cluster.pem"));
+        ClusterKeyFiles.make(folder.resolve("cluster.p12"), folder.resolve("cluster.pem"));
         Path login = Files.writeString(
                 folder.resolve("admin.properties"),
                 "security.protocol=SSL\nuser=admin\npassword=" + PASSWORD + "\nssl.truststore.location="

@@ -8,7 +8,7 @@ import io.minikafka.broker.Broker;
 import io.minikafka.broker.TestCluster;
 import io.minikafka.broker.clock.TestClock;
 import io.minikafka.broker.storage.FileSystem;
-import io.minikafka.broker.tls.ClusterKey;
+import io.minikafka.broker.tls.ClusterKeyFiles;
 import io.minikafka.doubles.RawHttp;
 import io.minikafka.it.TestBroker;
 import java.io.IOException;
@@ -369,7 +369,7 @@ final class SingleSignOnTest extends SingleSignOnTestBase {
     @Tag("keycloak")
     void anyBrokerOfAClusterFinishesASignInAndAcceptsItsSession() throws IOException {
         Path key = folder.resolve("cluster.p12");
-        ClusterKey.make(key, folder.resolve("cluster.pem"));
+        ClusterKeyFiles.make(key, folder.resolve("cluster.pem"));
         Map<String, String> settings = asMap(settings(
                 "cluster.keystore.location=" + key, "tls=auto", "tls.required=false", "super.users=Group:payments"));
         try (TestCluster cluster = new TestCluster(folder.resolve("cluster"), 2, settings)) {

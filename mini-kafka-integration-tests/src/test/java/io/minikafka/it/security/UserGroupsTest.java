@@ -11,7 +11,7 @@ import ch.qos.logback.core.AppenderBase;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.broker.Broker;
 import io.minikafka.broker.TestCluster;
-import io.minikafka.broker.tls.ClusterKey;
+import io.minikafka.broker.tls.ClusterKeyFiles;
 import io.minikafka.doubles.RawClient;
 import io.minikafka.doubles.RawHttp;
 import io.minikafka.it.TestBroker;
@@ -330,7 +330,7 @@ final class UserGroupsTest {
     @Test
     @Tag("process")
     void forwardedRequestsAndStreamsKeepTheGroups() throws IOException {
-        ClusterKey.make(folder.resolve("cluster.p12"), folder.resolve("cluster.pem"));
+        ClusterKeyFiles.make(folder.resolve("cluster.p12"), folder.resolve("cluster.pem"));
         Map<String, String> shared = new HashMap<>(Map.of(
                 "cluster.keystore.location",
                 folder.resolve("cluster.p12").toString(),

@@ -6,7 +6,7 @@ import static org.apache.kafka.common.test.JaasUtils.KAFKA_PLAIN_ADMIN_PASSWORD;
 import static org.apache.kafka.common.test.JaasUtils.KAFKA_PLAIN_USER1;
 import static org.apache.kafka.common.test.JaasUtils.KAFKA_PLAIN_USER1_PASSWORD;
 
-import io.minikafka.broker.tls.ClusterKey;
+import io.minikafka.broker.tls.ClusterKeyFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -143,7 +143,7 @@ final class Layout {
         if (config.numBrokers() > 1) {
             Path key = directory.resolve("cluster.p12");
             if (!Files.exists(key)) {
-                ClusterKey.make(key, directory.resolve("cluster.pem"));
+                ClusterKeyFiles.make(key, directory.resolve("cluster.pem"));
             }
             node.settings.put("cluster.keystore.location", key.toString());
         }
