@@ -62,6 +62,16 @@ public final class HttpRefusal extends RuntimeException {
         return answer;
     }
 
+    /** A refusal with an error code of one of Confluent's APIs. */
+    public static HttpRefusal ofCode(int errorCode, String message) {
+        return new HttpRefusal(statusOf(errorCode), message, Map.of(), errorCode);
+    }
+
+    /** The first three digits of an error code are the HTTP status. */
+    public static HttpResponseStatus statusOf(int errorCode) {
+        return HttpResponseStatus.valueOf(errorCode < 1000 ? errorCode : errorCode / 100);
+    }
+
     public static HttpRefusal badRequest(String message) {
         return new HttpRefusal(HttpResponseStatus.BAD_REQUEST, message);
     }

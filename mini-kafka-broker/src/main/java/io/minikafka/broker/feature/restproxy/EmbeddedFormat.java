@@ -38,6 +38,6 @@ enum EmbeddedFormat {
     }
 
     private static HttpRefusal unsupported(String header, String value, String allowed) {
-        return ProxyErrors.of(415, header + " is \"" + HttpRefusal.shortened(value) + "\"; allowed: " + allowed);
+        return HttpRefusal.ofCode(415, header + " is \"" + HttpRefusal.shortened(value) + "\"; allowed: " + allowed);
     }
 }

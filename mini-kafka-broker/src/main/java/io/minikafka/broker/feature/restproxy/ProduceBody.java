@@ -188,6 +188,6 @@ record ProduceBody(JsonParser in, EmbeddedFormat format) {
     }
 
     private static HttpRefusal invalid(String message) {
-        return ProxyErrors.of(422, message);
+        return HttpRefusal.ofCode(422, message);
     }
 }

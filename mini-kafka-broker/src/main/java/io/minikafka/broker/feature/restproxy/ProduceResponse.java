@@ -1,6 +1,7 @@
 package io.minikafka.broker.feature.restproxy;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.minikafka.broker.http.HttpRefusal;
 import io.minikafka.common.api.Produce;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.RpcError;
@@ -32,7 +33,7 @@ final class ProduceResponse implements Json.Writer {
     }
 
     private static HttpResponseStatus statusOf(RpcError error) {
-        return ProxyErrors.statusOf(ProxyErrors.codeOfResponse(error));
+        return HttpRefusal.statusOf(ProxyErrors.codeOfResponse(error));
     }
 
     Step step() {

@@ -3,8 +3,6 @@ package io.minikafka.broker.feature.restproxy;
 import io.minikafka.broker.http.HttpRefusal;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.RpcError;
-import io.netty.handler.codec.http.HttpResponseStatus;
-import java.util.Map;
 import java.util.Optional;
 
 /** Refusals with the error codes of Confluent's REST Proxy. The first three digits of a code are the HTTP status. */
@@ -20,14 +18,10 @@ final class ProxyErrors {
 
     private ProxyErrors() {}
 
-    static HttpRefusal of(int code, String message) {
-        return new HttpRefusal(statusOf(code), message, Map.of(), code);
-    }
-
     /** Refuses the whole request because of the error of a method. */
     static HttpRefusal of(RpcError error) {
         int code = error.code == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION ? TOPIC_NOT_FOUND : codeOfResponse(error);
-        return of(code, error.message);
+        return HttpRefusal.ofCode(code, error.message);
     }
 
     /** The code that decides the status. What the broker refuses because of the request's content is an error of the client. */
@@ -57,9 +51,5 @@ final class ProxyErrors {
         if (error.isPresent()) {
             throw of(error.get());
         }
-    }
-
-    static HttpResponseStatus statusOf(int code) {
-        return HttpResponseStatus.valueOf(code < 1000 ? code : code / 100);
     }
 }

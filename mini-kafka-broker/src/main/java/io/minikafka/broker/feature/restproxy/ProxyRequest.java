@@ -82,7 +82,7 @@ record ProxyRequest(
                 .anyMatch(range -> JSON_RANGE.matcher(range).matches()
                         && !ZERO_QUALITY.matcher(range).find());
         if (!acceptsJson && !accept.isBlank()) {
-            throw ProxyErrors.of(
+            throw HttpRefusal.ofCode(
                     406,
                     "Accept is \"" + HttpRefusal.shortened(accept)
                             + "\"; allowed: application/vnd.kafka.v2+json, application/json");
@@ -103,7 +103,7 @@ record ProxyRequest(
             advice = "allowed: /topics, /topics/{topic}, …/partitions, …/partitions/{number} and"
                     + " …/partitions/{number}/offsets; read records with GET /topics/{topic}/stream";
         }
-        return ProxyErrors.of(404, "there is nothing at " + HttpRefusal.shortened(path) + "; " + advice);
+        return HttpRefusal.ofCode(404, "there is nothing at " + HttpRefusal.shortened(path) + "; " + advice);
     }
 
     private HttpRefusal wrongMethod(String allowed) {

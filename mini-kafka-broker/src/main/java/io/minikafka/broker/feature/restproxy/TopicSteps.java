@@ -1,5 +1,6 @@
 package io.minikafka.broker.feature.restproxy;
 
+import io.minikafka.broker.http.HttpRefusal;
 import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.DescribeConfigs;
@@ -80,7 +81,7 @@ final class TopicSteps {
     /** Refuses the request if the topic has no such partition. */
     static Metadata.Partition partitionOf(Metadata.Topic topic, int number) {
         if (number >= topic.partitions.size()) {
-            throw ProxyErrors.of(
+            throw HttpRefusal.ofCode(
                     ProxyErrors.PARTITION_NOT_FOUND,
                     "topic " + topic.name + " has no partition " + number + "; allowed: 0 to "
                             + (topic.partitions.size() - 1));

@@ -7,8 +7,6 @@ import io.minikafka.broker.http.HttpRefusal;
 import io.minikafka.broker.http.Route;
 import io.minikafka.broker.rpc.JsonRpc;
 import io.netty.handler.codec.http.HttpHeaderNames;
-import io.netty.handler.codec.http.HttpResponseStatus;
-import java.util.Map;
 import java.util.Set;
 
 /** Recognizes requests to the REST API of Confluent's Schema Registry. {@link RegistryRoutes} serves them. */
@@ -38,10 +36,5 @@ public final class RegistryApi implements HttpApi {
     @Override
     public HttpAnswer refusal(HttpRefusal why) {
         return why.answerWithErrorCode(CONTENT_TYPE);
-    }
-
-    /** A refusal with an error code of the registry, whose first three digits are the HTTP status. */
-    static HttpRefusal error(int code, String message) {
-        return new HttpRefusal(HttpResponseStatus.valueOf(code < 1000 ? code : code / 100), message, Map.of(), code);
     }
 }

@@ -124,6 +124,6 @@ final class RegistryFields {
     }
 
     private static HttpRefusal refusal(String problem, String allowed) {
-        return RegistryApi.error(42210, problem + "; allowed: " + allowed);
+        return HttpRefusal.ofCode(42210, problem + "; allowed: " + allowed);
     }
 }

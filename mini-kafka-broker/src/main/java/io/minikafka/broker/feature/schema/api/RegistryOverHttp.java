@@ -79,6 +79,6 @@ final class RegistryOverHttp extends TranslatedOverHttp {
                     NETWORK_EXCEPTION -> 50003;
             default -> error.code.number() >= 40000 ? error.code.number() : 50001;
         };
-        return RegistryApi.error(code, (code == 50003 ? "the schema registry has no leader: " : "") + error.message);
+        return HttpRefusal.ofCode(code, (code == 50003 ? "the schema registry has no leader: " : "") + error.message);
     }
 }

@@ -269,7 +269,7 @@ final class RegistryRequest {
         try {
             return reading.get();
         } catch (BrokerException e) {
-            throw RegistryApi.error(code, e.getMessage());
+            throw HttpRefusal.ofCode(code, e.getMessage());
         }
     }
 
@@ -282,6 +282,6 @@ final class RegistryRequest {
     }
 
     private static HttpRefusal wrong(int code, String what, String value, String allowed) {
-        return RegistryApi.error(code, what + " is \"" + HttpRefusal.shortened(value) + "\"; allowed: " + allowed);
+        return HttpRefusal.ofCode(code, what + " is \"" + HttpRefusal.shortened(value) + "\"; allowed: " + allowed);
     }
 }

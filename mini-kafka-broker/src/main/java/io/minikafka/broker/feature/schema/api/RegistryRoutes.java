@@ -376,7 +376,7 @@ final class RegistryRoutes {
     }
 
     private static HttpRefusal notSet(int code, String what, RegistryRequest in) {
-        return RegistryApi.error(
+        return HttpRefusal.ofCode(
                 code,
                 "the subject \"" + HttpRefusal.shortened(in.subject()) + "\" has no " + what
                         + " of its own; the global one counts");
