@@ -160,13 +160,14 @@ public final class BrokerStart {
             cluster.mode().awaitActive();
         }
         security.serve(folder, metadata, this::change);
-        BrokerState state = startState(identity, folder, metadata, registry, logs);
+        TopicChanges changes = new TopicChanges(metadata, registry, defaults, internal, features.bucket);
+        Topics topics = serveTopics(identity, metadata, registry, changes);
+        BrokerState state = startState(topics, folder, metadata, registry, logs);
         if (cluster != null) {
             CoordinatorElections elections = new CoordinatorElections(metadata, state.groups(), state.transactions());
             metadataThread.execute(() -> registry.onLeadership(elections));
             context.dispatcher.with(cluster.forwarding(context.dispatcher));
         }
-        TopicChanges changes = new TopicChanges(metadata, registry, defaults, internal, features.bucket);
         features.start(new FeatureContext(
                 config,
                 context.clock,
@@ -321,12 +322,7 @@ public final class BrokerStart {
     }
 
     private BrokerState startState(
-            BrokerIdentity identity,
-            DataFolder folder,
-            MetadataStore metadata,
-            TopicRegistry registry,
-            LogsStart logs) {
-        Topics topics = serveTopics(identity, metadata, registry);
+            Topics topics, DataFolder folder, MetadataStore metadata, TopicRegistry registry, LogsStart logs) {
         groupStart = new GroupStart(context, metadata, leaders(metadata), registry);
         GroupCoordinator groups = groupStart.coordinator(groupConfig(), folder);
         groupStart.awaitAfterLoss(groups);
@@ -388,7 +384,8 @@ public final class BrokerStart {
         return new ConfigViews(metadata, config.settings(), defaults, internal, config.dataDir());
     }
 
-    private Topics serveTopics(BrokerIdentity identity, MetadataStore metadata, TopicRegistry registry) {
+    private Topics serveTopics(
+            BrokerIdentity identity, MetadataStore metadata, TopicRegistry registry, TopicChanges changes) {
         Map<String, String> given = config.settings().given();
         NewTopicSettings newTopics = new NewTopicSettings(
                 defaults,
@@ -403,7 +400,6 @@ public final class BrokerStart {
         if (cluster == null || cluster.hasPartitions()) {
             change(() -> topics.createInternal(config.offsetsTopic()));
         }
-        TopicChanges changes = new TopicChanges(metadata, registry, defaults, internal, features.bucket);
         context.dispatcher
                 .with(new MetadataHandler(
                         identity,
