@@ -8,6 +8,7 @@
  *
  * <p>A request has final fields, and a constructor that reads a frame: {@code new FetchRequest(new WireReader(frame),
  * version)}. A response has public fields with the specified defaults, and {@code write(new WireWriter(buffer), version)}.
+ * A response that only has a list of results also has a constructor that takes it.
  * Requests and responses begin after their header, which is a message too. The few messages that are both read and
  * written have both. Callers pass only versions that {@link io.minikafka.wire.message.ApiSpecs} names. A {@link
  * io.minikafka.wire.ServedApi} pairs a request with its response.

@@ -4,6 +4,8 @@ import java.util.List;
 
 /** Writes the class of a message, with the classes of its structs inside. */
 final class ClassWriter {
+    private static final List<String> COMMON_FIELDS = List.of("throttleTimeMs", "errorCode", "errorMessage");
+
     private final MessageSpec message;
     private final JavaSource out = new JavaSource();
 
@@ -94,6 +96,9 @@ final class ClassWriter {
             out.line("public " + struct.name() + "() {}");
             out.emptyLine();
         }
+        if (isServedResponse(struct)) {
+            listConstructor(struct);
+        }
         if (message.isRead) {
             new ReadCode(struct, out).write();
         }
@@ -108,12 +113,31 @@ final class ClassWriter {
         }
     }
 
+    private boolean isServedResponse(StructSpec struct) {
+        return message.isServedResponse() && struct.equals(message.root);
+    }
+
+    /** Many responses have nothing but a list of results, apart from the fields that all may have. */
+    private void listConstructor(StructSpec response) {
+        List<FieldSpec> own = response.fields().stream()
+                .filter(field -> !COMMON_FIELDS.contains(field.name))
+                .toList();
+        if (own.size() == 1 && own.getFirst().isArray) {
+            FieldSpec list = own.getFirst();
+            out.line("public " + response.name() + "() {}");
+            out.member(
+                    "public %s(%s %s)".formatted(response.name(), list.javaType(false), list.name),
+                    List.of("this." + list.name + " = " + list.name + ";"));
+            out.emptyLine();
+        }
+    }
+
     private boolean takesError(StructSpec struct) {
         return message.side == Side.BROKER && message.isWritten && struct.has("errorCode");
     }
 
     private String interfaceOf(StructSpec struct) {
-        if (message.isServedResponse() && struct.equals(message.root)) {
+        if (isServedResponse(struct)) {
             return takesError(struct) ? " implements BrokerResponse, WithError" : " implements BrokerResponse";
         }
         return takesError(struct) ? " implements WithError" : "";

@@ -143,8 +143,7 @@ record AlterConfigsApi(ConfigViews configs, String brokerId) {
             Elements<AlterConfigsRequest.AlterConfigsResource, ConfigEdits> resources,
             List<NamedOutcome> results,
             KafkaCall<?> call) {
-        AlterConfigsResponse answer = new AlterConfigsResponse();
-        answer.responses = resources.answers(
+        return new AlterConfigsResponse(resources.answers(
                 results,
                 (resource, refusal) -> new NamedOutcome(resource.resourceName, Optional.of(refusal)),
                 (resource, outcome) -> {
@@ -153,16 +152,14 @@ record AlterConfigsApi(ConfigViews configs, String brokerId) {
                     one.resourceType = resource.resourceType;
                     one.resourceName = resource.resourceName;
                     return call.setError(one, outcome.error);
-                });
-        return answer;
+                }));
     }
 
     private static IncrementalAlterConfigsResponse someAnswer(
             Elements<IncrementalAlterConfigsRequest.AlterConfigsResource, ConfigEdits> resources,
             List<NamedOutcome> results,
             KafkaCall<?> call) {
-        IncrementalAlterConfigsResponse answer = new IncrementalAlterConfigsResponse();
-        answer.responses = resources.answers(
+        return new IncrementalAlterConfigsResponse(resources.answers(
                 results,
                 (resource, refusal) -> new NamedOutcome(resource.resourceName, Optional.of(refusal)),
                 (resource, outcome) -> {
@@ -170,7 +167,6 @@ record AlterConfigsApi(ConfigViews configs, String brokerId) {
                     one.resourceType = resource.resourceType;
                     one.resourceName = resource.resourceName;
                     return call.setError(one, outcome.error);
-                });
-        return answer;
+                }));
     }
 }

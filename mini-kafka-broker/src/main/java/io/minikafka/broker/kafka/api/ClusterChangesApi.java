@@ -52,20 +52,16 @@ final class ClusterChangesApi {
         call.ask(
                 ApiMethod.ELECT_LEADERS,
                 new ElectLeaders.Request(partitions, /* preferred= */ !unclean, /* forwarded= */ false),
-                result -> {
-                    ElectLeadersResponse answer = new ElectLeadersResponse();
-                    answer.replicaElectionResults = each(
-                            byTopic(result.partitions, outcome -> outcome.partition),
-                            ReplicaElectionResult::new,
-                            (name, outcomes, topic) -> {
-                                topic.topic = name;
-                                topic.partitionResult = each(outcomes, PartitionResult::new, (outcome, one) -> {
-                                    one.partitionId = outcome.partition.partition();
-                                    call.setError(one, outcome.error);
-                                });
+                result -> new ElectLeadersResponse(each(
+                        byTopic(result.partitions, outcome -> outcome.partition),
+                        ReplicaElectionResult::new,
+                        (name, outcomes, topic) -> {
+                            topic.topic = name;
+                            topic.partitionResult = each(outcomes, PartitionResult::new, (outcome, one) -> {
+                                one.partitionId = outcome.partition.partition();
+                                call.setError(one, outcome.error);
                             });
-                    return answer;
-                });
+                        })));
     }
 
     /** Version 0 has errors of partitions only. */

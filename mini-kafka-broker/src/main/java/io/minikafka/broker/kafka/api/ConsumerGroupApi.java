@@ -151,17 +151,15 @@ public record ConsumerGroupApi(GroupCoordinator groups, TopicRegistry topics, bo
 
     private void describe(ConsumerGroupDescribeRequest request, KafkaCall<ConsumerGroupDescribeResponse> call) {
         requireEnabled();
-        call.replyOffloadedWith(groups.descriptions(call.client().access(), request.groupIds), described -> {
-            ConsumerGroupDescribeResponse answer = new ConsumerGroupDescribeResponse();
-            answer.groups = each(described, DescribedGroup::new, (group, part) -> {
-                describe(group, part, call);
-                if (request.includeAuthorizedOperations && part.errorCode == KafkaErrors.NONE) {
-                    part.authorizedOperations =
-                            AuthorizedOperations.ofGroup(call.client().access(), part.groupId);
-                }
-            });
-            return answer;
-        });
+        call.replyOffloadedWith(
+                groups.descriptions(call.client().access(), request.groupIds),
+                described -> new ConsumerGroupDescribeResponse(each(described, DescribedGroup::new, (group, part) -> {
+                    describe(group, part, call);
+                    if (request.includeAuthorizedOperations && part.errorCode == KafkaErrors.NONE) {
+                        part.authorizedOperations =
+                                AuthorizedOperations.ofGroup(call.client().access(), part.groupId);
+                    }
+                })));
     }
 
     private void describe(GroupDescription group, DescribedGroup answer, KafkaCall<?> call) {
@@ -213,11 +211,9 @@ public record ConsumerGroupApi(GroupCoordinator groups, TopicRegistry topics, bo
             ConsumerGroupDescribeRequest request,
             KafkaCall<ConsumerGroupDescribeResponse> call,
             BrokerException failure) {
-        ConsumerGroupDescribeResponse answer = new ConsumerGroupDescribeResponse();
-        answer.groups = each(request.groupIds, DescribedGroup::new, (id, group) -> {
+        return new ConsumerGroupDescribeResponse(each(request.groupIds, DescribedGroup::new, (id, group) -> {
             group.groupId = id;
             call.setError(group, failure);
-        });
-        return answer;
+        }));
     }
 }

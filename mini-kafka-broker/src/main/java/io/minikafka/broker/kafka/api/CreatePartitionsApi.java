@@ -54,13 +54,11 @@ record CreatePartitionsApi(TopicRegistry registry, ReplicaAssignments assignment
             Elements<CreatePartitionsTopic, CreatePartitions.Topic> topics,
             List<NamedOutcome> results,
             KafkaCall<?> call) {
-        CreatePartitionsResponse answer = new CreatePartitionsResponse();
-        answer.results = topics.answers(
+        return new CreatePartitionsResponse(topics.answers(
                 results, (topic, refusal) -> new NamedOutcome(topic.name, Optional.of(refusal)), (topic, outcome) -> {
                     CreatePartitionsTopicResult one = new CreatePartitionsTopicResult();
                     one.name = outcome.name;
                     return call.setError(one, outcome.error);
-                });
-        return answer;
+                }));
     }
 }

@@ -82,12 +82,10 @@ record CreateTopicsApi(ConfigViews configs, ReplicaAssignments assignments) {
             Elements<CreatableTopic, CreateTopics.Topic> topics,
             List<CreateTopics.Created> results,
             KafkaCall<?> call) {
-        CreateTopicsResponse answer = new CreateTopicsResponse();
-        answer.topics = topics.answers(
+        return new CreateTopicsResponse(topics.answers(
                 results,
                 (topic, refusal) -> new CreateTopics.Created(topic.name, Optional.of(refusal)),
-                (topic, created) -> answer(created, call));
-        return answer;
+                (topic, created) -> answer(created, call)));
     }
 
     private CreatableTopicResult answer(CreateTopics.Created created, KafkaCall<?> call) {

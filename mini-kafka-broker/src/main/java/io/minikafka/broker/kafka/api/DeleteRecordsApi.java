@@ -76,8 +76,7 @@ record DeleteRecordsApi(ConfigViews configs) {
                 results,
                 (asked, refusal) -> new DeleteRecords.Deleted(asked.partition, -1, Optional.of(refusal)),
                 (asked, deleted) -> deleted);
-        DeleteRecordsResponse answer = new DeleteRecordsResponse();
-        answer.topics = each(
+        return new DeleteRecordsResponse(each(
                 byTopic(all, deleted -> deleted.partition), DeleteRecordsTopicResult::new, (name, outcomes, topic) -> {
                     topic.name = name;
                     topic.partitions = each(outcomes, DeleteRecordsPartitionResult::new, (deleted, one) -> {
@@ -85,7 +84,6 @@ record DeleteRecordsApi(ConfigViews configs) {
                         one.lowWatermark = deleted.logStartOffset;
                         one.errorCode = call.code(deleted.error);
                     });
-                });
-        return answer;
+                }));
     }
 }

@@ -97,8 +97,7 @@ record DeleteTopicsApi(TopicRegistry registry) {
 
     private static DeleteTopicsResponse answer(
             Elements<Asked, String> topics, List<NamedOutcome> results, KafkaCall<?> call) {
-        DeleteTopicsResponse answer = new DeleteTopicsResponse();
-        answer.responses = topics.answers(
+        return new DeleteTopicsResponse(topics.answers(
                 results,
                 (topic, refusal) -> new NamedOutcome(topic.name == null ? "" : topic.name, Optional.of(refusal)),
                 (topic, deleted) -> {
@@ -114,7 +113,6 @@ record DeleteTopicsApi(TopicRegistry registry) {
                     one.errorMessage =
                             deleted.error.map(failure -> failure.message).orElse(null);
                     return one;
-                });
-        return answer;
+                }));
     }
 }

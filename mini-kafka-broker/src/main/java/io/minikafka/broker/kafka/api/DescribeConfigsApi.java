@@ -58,11 +58,9 @@ record DescribeConfigsApi(ConfigViews configs, BrokerAddresses addresses, boolea
 
     private static DescribeConfigsResponse failed(
             DescribeConfigsRequest request, KafkaCall<DescribeConfigsResponse> call, BrokerException failure) {
-        DescribeConfigsResponse answer = new DescribeConfigsResponse();
-        answer.results = request.resources.stream()
+        return new DescribeConfigsResponse(request.resources.stream()
                 .map(resource -> call.setError(result(resource), failure))
-                .toList();
-        return answer;
+                .toList());
     }
 
     private DescribeConfigsResult describe(

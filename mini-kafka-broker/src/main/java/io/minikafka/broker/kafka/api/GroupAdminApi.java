@@ -50,14 +50,12 @@ public record GroupAdminApi(GroupCoordinator groups) {
             List<GroupListing> matching = listed.stream()
                     .filter(group -> states.contains(group.state()) && types.contains(group.type()))
                     .toList();
-            ListGroupsResponse answer = new ListGroupsResponse();
-            answer.groups = each(matching, ListedGroup::new, (group, part) -> {
+            return new ListGroupsResponse(each(matching, ListedGroup::new, (group, part) -> {
                 part.groupId = group.groupId();
                 part.protocolType = group.protocolType();
                 part.groupState = group.state().kafkaName();
                 part.groupType = group.type().wireName();
-            });
-            return answer;
+            }));
         });
     }
 
@@ -69,17 +67,15 @@ public record GroupAdminApi(GroupCoordinator groups) {
     }
 
     private void describe(DescribeGroupsRequest request, KafkaCall<DescribeGroupsResponse> call) {
-        call.replyOffloadedWith(groups.descriptions(call.client().access(), request.groups), described -> {
-            DescribeGroupsResponse answer = new DescribeGroupsResponse();
-            answer.groups = each(described, DescribedGroup::new, (group, part) -> {
-                describe(group, part, call);
-                if (request.includeAuthorizedOperations && part.errorCode == KafkaErrors.NONE) {
-                    part.authorizedOperations =
-                            AuthorizedOperations.ofGroup(call.client().access(), part.groupId);
-                }
-            });
-            return answer;
-        });
+        call.replyOffloadedWith(
+                groups.descriptions(call.client().access(), request.groups),
+                described -> new DescribeGroupsResponse(each(described, DescribedGroup::new, (group, part) -> {
+                    describe(group, part, call);
+                    if (request.includeAuthorizedOperations && part.errorCode == KafkaErrors.NONE) {
+                        part.authorizedOperations =
+                                AuthorizedOperations.ofGroup(call.client().access(), part.groupId);
+                    }
+                })));
     }
 
     /** A group of the other protocol is unknown here, so that the client asks with ConsumerGroupDescribe. */
@@ -126,12 +122,10 @@ public record GroupAdminApi(GroupCoordinator groups) {
 
     private static DescribeGroupsResponse notDescribed(
             DescribeGroupsRequest request, KafkaCall<DescribeGroupsResponse> call, BrokerException failure) {
-        DescribeGroupsResponse answer = new DescribeGroupsResponse();
-        answer.groups = each(request.groups, DescribedGroup::new, (id, group) -> {
+        return new DescribeGroupsResponse(each(request.groups, DescribedGroup::new, (id, group) -> {
             group.groupId = id;
             group.errorCode = call.code(failure.code());
-        });
-        return answer;
+        }));
     }
 
     private void delete(DeleteGroupsRequest request, KafkaCall<DeleteGroupsResponse> call) {
@@ -140,13 +134,9 @@ public record GroupAdminApi(GroupCoordinator groups) {
         Access access = call.client().access();
         call.replyWith(
                 call.dispatcher().audited(access, delete.method().wireName(), delete, groups.delete(access, delete)),
-                result -> {
-                    DeleteGroupsResponse answer = new DeleteGroupsResponse();
-                    answer.results = result.groups.stream()
-                            .map(deleted -> deleted(deleted.groupId, deleted.error, call))
-                            .toList();
-                    return answer;
-                });
+                result -> new DeleteGroupsResponse(result.groups.stream()
+                        .map(deleted -> deleted(deleted.groupId, deleted.error, call))
+                        .toList()));
     }
 
     private static DeletableGroupResult deleted(
@@ -164,11 +154,9 @@ public record GroupAdminApi(GroupCoordinator groups) {
 
     private static DeleteGroupsResponse notDeleted(
             DeleteGroupsRequest request, KafkaCall<DeleteGroupsResponse> call, BrokerException failure) {
-        DeleteGroupsResponse answer = new DeleteGroupsResponse();
-        answer.results = request.groupsNames.stream()
+        return new DeleteGroupsResponse(request.groupsNames.stream()
                 .distinct()
                 .map(id -> deleted(id, Optional.of(RpcError.of(failure)), call))
-                .toList();
-        return answer;
+                .toList());
     }
 }

@@ -53,9 +53,7 @@ final class LogDirsApi {
                 partition.partitionSize = log.sizeBytes;
             });
         });
-        DescribeLogDirsResponse answer = new DescribeLogDirsResponse();
-        answer.results = List.of(result);
-        return answer;
+        return new DescribeLogDirsResponse(List.of(result));
     }
 
     /** Versions below 3 have an error for each folder only. */

@@ -146,29 +146,26 @@ record OffsetApi(TopicRegistry topics) {
     private static ListOffsetsResponse listed(
             ListOffsetsRequest request,
             Setter<ListOffsetsTopic, ListOffsetsPartition, ListOffsetsPartitionResponse> outcome) {
-        ListOffsetsResponse response = new ListOffsetsResponse();
-        response.topics = each(request.topics, ListOffsetsTopicResponse::new, (topic, answer) -> {
+        return new ListOffsetsResponse(each(request.topics, ListOffsetsTopicResponse::new, (topic, answer) -> {
             answer.name = topic.name;
             answer.partitions = each(topic.partitions, ListOffsetsPartitionResponse::new, (asked, partition) -> {
                 partition.partitionIndex = asked.partitionIndex;
                 outcome.set(topic, asked, partition);
             });
-        });
-        return response;
+        }));
     }
 
     private static OffsetForLeaderEpochResponse epochEnds(
             OffsetForLeaderEpochRequest request,
             Setter<OffsetForLeaderTopic, OffsetForLeaderPartition, EpochEndOffset> outcome) {
-        OffsetForLeaderEpochResponse response = new OffsetForLeaderEpochResponse();
-        response.topics = each(request.topics, OffsetForLeaderTopicResult::new, (topic, answer) -> {
-            answer.topic = topic.topic;
-            answer.partitions = each(topic.partitions, EpochEndOffset::new, (asked, partition) -> {
-                partition.partition = asked.partition;
-                outcome.set(topic, asked, partition);
-            });
-        });
-        return response;
+        return new OffsetForLeaderEpochResponse(each(
+                request.topics, OffsetForLeaderTopicResult::new, (topic, answer) -> {
+                    answer.topic = topic.topic;
+                    answer.partitions = each(topic.partitions, EpochEndOffset::new, (asked, partition) -> {
+                        partition.partition = asked.partition;
+                        outcome.set(topic, asked, partition);
+                    });
+                }));
     }
 
     private void findEpochEnds(OffsetForLeaderEpochRequest request, KafkaCall<OffsetForLeaderEpochResponse> call) {

@@ -90,16 +90,14 @@ record OffsetCommitApi(GroupCoordinator groups, TopicRegistry topics) {
 
     private static OffsetCommitResponse committed(
             OffsetCommitRequest request, Function<OffsetCommitRequestTopic, Short> code) {
-        OffsetCommitResponse answer = new OffsetCommitResponse();
-        answer.topics = each(request.topics, OffsetCommitResponseTopic::new, (topic, element) -> {
+        return new OffsetCommitResponse(each(request.topics, OffsetCommitResponseTopic::new, (topic, element) -> {
             element.name = topic.name;
             element.topicId = topic.topicId;
             element.partitions = each(topic.partitions, OffsetCommitResponsePartition::new, (partition, outcome) -> {
                 outcome.partitionIndex = partition.partitionIndex;
                 outcome.errorCode = code.apply(topic);
             });
-        });
-        return answer;
+        }));
     }
 
     private void delete(OffsetDeleteRequest request, KafkaCall<OffsetDeleteResponse> call) {
@@ -112,21 +110,16 @@ record OffsetCommitApi(GroupCoordinator groups, TopicRegistry topics) {
                 groups.deleteOffsets(access, new DeleteOffsets.Request(request.groupId, false, partitions));
         call.replyWith(
                 call.dispatcher().audited(access, "deleteOffsets", shown(request.groupId, partitions), outcome),
-                result -> {
-                    OffsetDeleteResponse answer = new OffsetDeleteResponse();
-                    answer.topics = each(
-                            byTopic(result.partitions, deleted -> deleted.partition),
-                            OffsetDeleteResponseTopic::new,
-                            (name, outcomes, topic) -> {
-                                topic.name = name;
-                                topic.partitions =
-                                        each(outcomes, OffsetDeleteResponsePartition::new, (deleted, one) -> {
-                                            one.partitionIndex = deleted.partition.partition();
-                                            one.errorCode = call.code(deleted.error);
-                                        });
+                result -> new OffsetDeleteResponse(each(
+                        byTopic(result.partitions, deleted -> deleted.partition),
+                        OffsetDeleteResponseTopic::new,
+                        (name, outcomes, topic) -> {
+                            topic.name = name;
+                            topic.partitions = each(outcomes, OffsetDeleteResponsePartition::new, (deleted, one) -> {
+                                one.partitionIndex = deleted.partition.partition();
+                                one.errorCode = call.code(deleted.error);
                             });
-                    return answer;
-                });
+                        })));
     }
 
     private static Json.Writer shown(String groupId, List<TopicPartition> partitions) {

@@ -180,8 +180,7 @@ final class QuotaApi {
             KafkaCall<?> call,
             Elements<AlterClientQuotasRequest.EntryData, AlterQuotas.Change> changes,
             List<AlterQuotas.Outcome> outcomes) {
-        AlterClientQuotasResponse answer = new AlterClientQuotasResponse();
-        answer.entries = changes.answers(
+        return new AlterClientQuotasResponse(changes.answers(
                 outcomes, (entry, error) -> new AlterQuotas.Outcome(Optional.of(error)), (entry, outcome) -> {
                     AlterClientQuotasResponse.EntryData result = new AlterClientQuotasResponse.EntryData();
                     call.setError(result, outcome.error);
@@ -190,7 +189,6 @@ final class QuotaApi {
                         entity.entityName = asked.entityName;
                     });
                     return result;
-                });
-        return answer;
+                }));
     }
 }

@@ -121,11 +121,10 @@ final class ScramCredentialsApi {
     }
 
     private static AlterUserScramCredentialsResponse answer(List<NamedOutcome> users, KafkaCall<?> call) {
-        AlterUserScramCredentialsResponse answer = new AlterUserScramCredentialsResponse();
-        answer.results = each(users, AlterUserScramCredentialsResult::new, (user, result) -> {
-            result.user = user.name;
-            call.setError(result, user.error);
-        });
-        return answer;
+        return new AlterUserScramCredentialsResponse(
+                each(users, AlterUserScramCredentialsResult::new, (user, result) -> {
+                    result.user = user.name;
+                    call.setError(result, user.error);
+                }));
     }
 }

@@ -88,13 +88,9 @@ record TransactionAdminApi(TransactionCoordinator coordinator) {
         call.ask(
                 ApiMethod.DESCRIBE_TRANSACTIONS,
                 new DescribeTransactions.Request(request.transactionalIds),
-                described -> {
-                    DescribeTransactionsResponse answer = new DescribeTransactionsResponse();
-                    answer.transactionStates = described.transactions.stream()
-                            .map(one -> described(one, call))
-                            .toList();
-                    return answer;
-                });
+                described -> new DescribeTransactionsResponse(described.transactions.stream()
+                        .map(one -> described(one, call))
+                        .toList()));
     }
 
     private static DescribeTransactionsResponse.TransactionState described(
@@ -121,13 +117,11 @@ record TransactionAdminApi(TransactionCoordinator coordinator) {
             DescribeTransactionsRequest request,
             KafkaCall<DescribeTransactionsResponse> call,
             BrokerException failure) {
-        DescribeTransactionsResponse answer = new DescribeTransactionsResponse();
-        answer.transactionStates =
+        return new DescribeTransactionsResponse(
                 each(request.transactionalIds, DescribeTransactionsResponse.TransactionState::new, (id, state) -> {
                     state.errorCode = call.code(failure.code());
                     state.transactionalId = id;
-                });
-        return answer;
+                }));
     }
 
     private static void describeProducers(DescribeProducersRequest request, KafkaCall<DescribeProducersResponse> call) {
@@ -141,15 +135,13 @@ record TransactionAdminApi(TransactionCoordinator coordinator) {
     /** @param outcome completes the answer for each partition, in the order of the request */
     private static DescribeProducersResponse producers(
             DescribeProducersRequest request, Consumer<PartitionResponse> outcome) {
-        DescribeProducersResponse answer = new DescribeProducersResponse();
-        answer.topics = each(request.topics, TopicResponse::new, (asked, topic) -> {
+        return new DescribeProducersResponse(each(request.topics, TopicResponse::new, (asked, topic) -> {
             topic.name = asked.name;
             topic.partitions = each(asked.partitionIndexes, PartitionResponse::new, (index, partition) -> {
                 partition.partitionIndex = index;
                 outcome.accept(partition);
             });
-        });
-        return answer;
+        }));
     }
 
     private static void setProducers(

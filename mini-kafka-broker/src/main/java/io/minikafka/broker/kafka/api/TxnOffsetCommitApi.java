@@ -91,15 +91,13 @@ record TxnOffsetCommitApi(TransactionalOffsets offsets, TopicRegistry topics) {
     /** @param code is called with the topic of each partition, in the order of the request */
     private static TxnOffsetCommitResponse committed(
             TxnOffsetCommitRequest request, Function<TxnOffsetCommitRequestTopic, Short> code) {
-        TxnOffsetCommitResponse answer = new TxnOffsetCommitResponse();
-        answer.topics = each(request.topics, TxnOffsetCommitResponseTopic::new, (topic, element) -> {
+        return new TxnOffsetCommitResponse(each(request.topics, TxnOffsetCommitResponseTopic::new, (topic, element) -> {
             element.name = topic.name;
             element.topicId = topic.topicId;
             element.partitions = each(topic.partitions, TxnOffsetCommitResponsePartition::new, (partition, outcome) -> {
                 outcome.partitionIndex = partition.partitionIndex;
                 outcome.errorCode = code.apply(topic);
             });
-        });
-        return answer;
+        }));
     }
 }

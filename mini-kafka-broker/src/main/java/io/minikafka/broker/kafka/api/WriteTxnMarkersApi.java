@@ -91,8 +91,7 @@ record WriteTxnMarkersApi(TransactionEntry coordinators, TopicRegistry topics) {
     }
 
     private static WriteTxnMarkersResponse written(WriteTxnMarkersRequest request, short code) {
-        WriteTxnMarkersResponse answer = new WriteTxnMarkersResponse();
-        answer.markers = each(request.markers, WritableTxnMarkerResult::new, (marker, result) -> {
+        return new WriteTxnMarkersResponse(each(request.markers, WritableTxnMarkerResult::new, (marker, result) -> {
             result.producerId = marker.producerId;
             result.topics = each(marker.topics, WritableTxnMarkerTopicResult::new, (asked, topic) -> {
                 topic.name = asked.name;
@@ -102,7 +101,6 @@ record WriteTxnMarkersApi(TransactionEntry coordinators, TopicRegistry topics) {
                             partition.errorCode = code;
                         });
             });
-        });
-        return answer;
+        }));
     }
 }

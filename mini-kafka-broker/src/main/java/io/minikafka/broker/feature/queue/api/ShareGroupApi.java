@@ -141,11 +141,9 @@ record ShareGroupApi(GroupCoordinator groups, TopicRegistry topics) {
 
     private static ShareGroupDescribeResponse notDescribed(
             ShareGroupDescribeRequest request, KafkaCall<ShareGroupDescribeResponse> call, BrokerException failure) {
-        ShareGroupDescribeResponse answer = new ShareGroupDescribeResponse();
-        answer.groups = each(request.groupIds, DescribedGroup::new, (id, group) -> {
+        return new ShareGroupDescribeResponse(each(request.groupIds, DescribedGroup::new, (id, group) -> {
             group.groupId = id;
             call.setError(group, failure);
-        });
-        return answer;
+        }));
     }
 }

@@ -51,13 +51,12 @@ record ShareOffsetsApi(TopicRegistry topics) {
     private void describe(DescribeShareGroupOffsetsRequest request, KafkaCall<DescribeShareGroupOffsetsResponse> call) {
         Map<String, DescribeShareGroupOffsetsRequestGroup> once = new LinkedHashMap<>();
         request.groups.forEach(group -> once.putIfAbsent(group.groupId, group));
-        call.ask(ApiMethod.DESCRIBE_QUEUES, new DescribeQueues.Request(List.copyOf(once.keySet())), result -> {
-            DescribeShareGroupOffsetsResponse answer = new DescribeShareGroupOffsetsResponse();
-            answer.groups = result.groups.stream()
-                    .map(group -> described(group, once.get(group.groupId), call))
-                    .toList();
-            return answer;
-        });
+        call.ask(
+                ApiMethod.DESCRIBE_QUEUES,
+                new DescribeQueues.Request(List.copyOf(once.keySet())),
+                result -> new DescribeShareGroupOffsetsResponse(result.groups.stream()
+                        .map(group -> described(group, once.get(group.groupId), call))
+                        .toList()));
     }
 
     /** As in Kafka, a group that is no share group has no offsets, and no error. */
@@ -113,12 +112,11 @@ record ShareOffsetsApi(TopicRegistry topics) {
             DescribeShareGroupOffsetsRequest request,
             KafkaCall<DescribeShareGroupOffsetsResponse> call,
             BrokerException failure) {
-        DescribeShareGroupOffsetsResponse answer = new DescribeShareGroupOffsetsResponse();
-        answer.groups = each(request.groups, DescribeShareGroupOffsetsResponseGroup::new, (asked, group) -> {
-            group.groupId = asked.groupId;
-            call.setError(group, failure);
-        });
-        return answer;
+        return new DescribeShareGroupOffsetsResponse(
+                each(request.groups, DescribeShareGroupOffsetsResponseGroup::new, (asked, group) -> {
+                    group.groupId = asked.groupId;
+                    call.setError(group, failure);
+                }));
     }
 
     private void alter(AlterShareGroupOffsetsRequest request, KafkaCall<AlterShareGroupOffsetsResponse> call) {
@@ -147,15 +145,15 @@ record ShareOffsetsApi(TopicRegistry topics) {
         List<String> names =
                 request.topics.stream().map(topic -> topic.topicName).distinct().toList();
         var asked = new DeleteShareGroupOffsets.Request(request.groupId, names);
-        call.ask(ApiMethod.DELETE_SHARE_GROUP_OFFSETS, asked, result -> {
-            DeleteShareGroupOffsetsResponse answer = new DeleteShareGroupOffsetsResponse();
-            answer.responses = each(result.topics, DeleteShareGroupOffsetsResponseTopic::new, (outcome, topic) -> {
-                topic.topicName = outcome.name;
-                topic.topicId = idOf(outcome.name, call);
-                call.setError(topic, outcome.error);
-            });
-            return answer;
-        });
+        call.ask(
+                ApiMethod.DELETE_SHARE_GROUP_OFFSETS,
+                asked,
+                result -> new DeleteShareGroupOffsetsResponse(
+                        each(result.topics, DeleteShareGroupOffsetsResponseTopic::new, (outcome, topic) -> {
+                            topic.topicName = outcome.name;
+                            topic.topicId = idOf(outcome.name, call);
+                            call.setError(topic, outcome.error);
+                        })));
     }
 
     /** The id would tell that the topic exists, so only a client that may see the topic gets it. */
