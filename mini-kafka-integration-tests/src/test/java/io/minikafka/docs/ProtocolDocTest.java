@@ -6,9 +6,11 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.broker.Broker;
 import io.minikafka.common.record.BatchValidator;
+import io.minikafka.common.record.InflateBudget;
 import io.minikafka.common.record.KeyHash;
 import io.minikafka.common.record.RecordBatch;
 import io.minikafka.common.record.RecordCursor;
+import io.minikafka.common.record.RecordRules;
 import io.minikafka.doubles.RawClient;
 import io.minikafka.it.TestBroker;
 import java.io.IOException;
@@ -137,7 +139,7 @@ final class ProtocolDocTest {
             sent.setProducer(sent.producerId(), sent.producerEpoch(), sent.baseSequence()); // which renews the CRC
 
             assertThat(sent.compression().configName()).isEqualTo(codecs.get(id).split(" ", 2)[0]);
-            BatchValidator.validate(sent, 41);
+            BatchValidator.validate(sent, InflateBudget.ofEachBatch(41), RecordRules.NONE);
             assertThat(textsOf(sent)).isEqualTo(textsOf(RecordBatch.at(ByteBuffer.wrap(batch), 0)));
         }
     }

@@ -6,8 +6,10 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.record.BatchValidator;
 import io.minikafka.common.record.Header;
+import io.minikafka.common.record.InflateBudget;
 import io.minikafka.common.record.RecordBatch;
 import io.minikafka.common.record.RecordCursor;
+import io.minikafka.common.record.RecordRules;
 import io.minikafka.common.rpc.RpcError;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -77,7 +79,7 @@ final class FakeLog {
     Produce.Written append(ByteBuf bytes) {
         try {
             RecordBatch batch = RecordBatch.at(ByteBuffer.wrap(ByteBufUtil.getBytes(bytes)), 0);
-            BatchValidator.validate(batch, 64 << 20);
+            BatchValidator.validate(batch, InflateBudget.ofEachBatch(64 << 20), RecordRules.NONE);
             return written(batch, offsetOf(batch));
         } catch (BrokerException e) {
             refusals.add(e.code());

@@ -9,7 +9,9 @@ import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.record.BatchValidator;
 import io.minikafka.common.record.Compression;
 import io.minikafka.common.record.Compressor;
+import io.minikafka.common.record.InflateBudget;
 import io.minikafka.common.record.RecordBatch;
+import io.minikafka.common.record.RecordRules;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -172,7 +174,7 @@ final class ProducerBatchTest {
 
     private static void assertStamped(ProducerBatch batch, long producerId, int epoch, int sequence) {
         RecordBatch stamped = RecordBatch.at(batch.bytes(), 0);
-        BatchValidator.validate(stamped, 1 << 20);
+        BatchValidator.validate(stamped, InflateBudget.ofEachBatch(1 << 20), RecordRules.NONE);
         assertThat(stamped.sizeInBytes()).isEqualTo(batch.sizeInBytes());
         assertThat(stamped.producerId()).isEqualTo(producerId);
         assertThat(stamped.producerEpoch()).isEqualTo((short) epoch);

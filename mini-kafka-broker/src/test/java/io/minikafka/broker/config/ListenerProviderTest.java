@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.minikafka.broker.security.JaasFile;
 import io.minikafka.broker.security.JwtConfig;
 import io.minikafka.common.config.ConfigException;
+import io.minikafka.common.tls.ProviderTls;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -136,8 +137,8 @@ final class ListenerProviderTest {
                 KAFKA + "OAuthBearerLoginModule required unsecuredLoginStringClaim_sub=\"unused\" clientSecret=\"hush\""
                         + " ssl.truststore.location=\"/ca.pem\" ssl.trusstore.type=\"hush\";");
 
-        assertThat(provider("EXT").orElseThrow().tls().settings())
-                .isEqualTo(Map.of("ssl.truststore.location", "/ca.pem"));
+        assertThat(provider("EXT").orElseThrow().tls())
+                .isEqualTo(new ProviderTls(Map.of("ssl.truststore.location", "/ca.pem")));
         assertThat(listeners().warnings())
                 .containsExactly(
                         "These settings have no effect on the listener EXT: oauthbearer.sasl.login.callback.handler.class",
@@ -161,8 +162,8 @@ final class ListenerProviderTest {
         System.setProperty(JaasFile.PROPERTY, file.toString());
         settings.put("sasl.oauthbearer.truststore.location", "/other.pem");
 
-        assertThat(provider("EXT").orElseThrow().tls().settings())
-                .isEqualTo(Map.of("ssl.truststore.location", "/ca.pem"));
+        assertThat(provider("EXT").orElseThrow().tls())
+                .isEqualTo(new ProviderTls(Map.of("ssl.truststore.location", "/ca.pem")));
     }
 
     @Test

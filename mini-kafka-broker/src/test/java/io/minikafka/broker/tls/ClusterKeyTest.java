@@ -9,6 +9,7 @@ import io.minikafka.common.tls.TrustStore;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
@@ -40,8 +42,9 @@ final class ClusterKeyTest {
     }
 
     private X509Certificate certificate(String name) throws IOException, GeneralSecurityException {
-        return (X509Certificate)
-                TrustStore.certificates(folder.resolve(name + ".pem")).get(0);
+        try (InputStream in = Files.newInputStream(folder.resolve(name + ".pem"))) {
+            return (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(in);
+        }
     }
 
     private static void check(Path key, X509Certificate shown) throws CertificateException {

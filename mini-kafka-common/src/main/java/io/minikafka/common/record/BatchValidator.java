@@ -20,17 +20,10 @@ public final class BatchValidator {
     /**
      * Throws an exception if the broker must not store the batch.
      *
-     * @param maxInflatedBytes the limit for the decompressed records; above it the exception is MESSAGE_TOO_LARGE
+     * @param budget the limit for the decompressed records; above it the exception is MESSAGE_TOO_LARGE
+     * @param rules checked for each record. Records that break a rule cause a {@link RecordErrorsException}
      * @throws BrokerException CORRUPT_MESSAGE, INVALID_RECORD, UNSUPPORTED_COMPRESSION_TYPE, MESSAGE_TOO_LARGE, or
      *     INVALID_TIMESTAMP if the batch claims log append time; the batch is unchanged
-     */
-    public static void validate(RecordBatch batch, int maxInflatedBytes) {
-        validate(batch, InflateBudget.ofEachBatch(maxInflatedBytes), RecordRules.NONE);
-    }
-
-    /**
-     * As {@link #validate(RecordBatch, int)}, but takes the decompressed bytes from {@code budget} and also checks
-     * {@code rules} for each record. Records that break a rule cause a {@link RecordErrorsException}.
      */
     public static void validate(RecordBatch batch, InflateBudget budget, RecordRules rules) {
         checkCrc(batch);

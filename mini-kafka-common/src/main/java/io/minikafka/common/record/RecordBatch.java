@@ -128,10 +128,6 @@ public final class RecordBatch {
         return buffer.getInt(position + LEADER_EPOCH_AT);
     }
 
-    public byte magic() {
-        return buffer.get(position + MAGIC_AT);
-    }
-
     /** The CRC-32C in the header, unsigned. */
     public long crc() {
         return Integer.toUnsignedLong(buffer.getInt(position + CRC_AT));

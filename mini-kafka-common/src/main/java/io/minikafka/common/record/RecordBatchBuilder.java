@@ -127,11 +127,6 @@ public final class RecordBatchBuilder {
         return position;
     }
 
-    /** The latest timestamp of the records; {@link RecordBatch#NO_TIMESTAMP} if there are none. */
-    public long maxTimestamp() {
-        return maxTimestamp;
-    }
-
     /**
      * Builds the batch for a producer: base offset 0, no leader epoch, the timestamps of the producer. May be called
      * once. Returns a heap buffer, from position 0 to its limit.

@@ -20,10 +20,6 @@ public final class ProviderTls {
         this.settings = Map.copyOf(settings);
     }
 
-    public Map<String, String> settings() {
-        return settings;
-    }
-
     /** Whether the option of a login module with this name is one of the settings. */
     public static boolean reads(String option) {
         return option.startsWith("ssl.")

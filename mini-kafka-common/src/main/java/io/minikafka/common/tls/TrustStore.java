@@ -102,20 +102,6 @@ public final class TrustStore {
                 .orElseThrow(() -> new IOException(file + " is no keystore of type PKCS12 or JKS"));
     }
 
-    /**
-     * Reads the certificates of a PEM file, which has one at least.
-     *
-     * @throws IOException that names the file and what is wrong with it
-     */
-    public static List<Certificate> certificates(Path file) throws IOException, GeneralSecurityException {
-        return List.copyOf(TlsFile.read(file).certificates());
-    }
-
-    /** The same for the PEM text of a setting. */
-    public static List<Certificate> certificates(String setting, String pem) throws IOException {
-        return List.copyOf(TlsFile.inline(setting, pem).certificates());
-    }
-
     @Override
     public String toString() { // without the password
         return (file == null ? inline : file) + " (" + type + ")";

@@ -21,7 +21,7 @@ final class BatchValidatorTest {
         ByteBuffer buffer = SampleBatch.small(compression, RECORDS).build();
         byte[] before = SampleBatch.bytesOf(buffer);
 
-        BatchValidator.validate(RecordBatch.at(buffer, 0), 1 << 20);
+        SampleBatch.validate(RecordBatch.at(buffer, 0), 1 << 20);
 
         assertThat(buffer).isEqualTo(ByteBuffer.wrap(before));
     }
@@ -33,7 +33,7 @@ final class BatchValidatorTest {
         long right = batch.crc();
         buffer.putInt(RecordBatch.CRC_AT, 0x12345678);
 
-        assertThatThrownBy(() -> BatchValidator.validate(batch, 0))
+        assertThatThrownBy(() -> SampleBatch.validate(batch, 0))
                 .isInstanceOfSatisfying(
                         BrokerException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.CORRUPT_MESSAGE))
                 .hasMessageContaining("0x12345678")
@@ -84,9 +84,8 @@ final class BatchValidatorTest {
         RecordBatch backwards =
                 new RawBatch().record(RawBatch.body(1)).record(RawBatch.body(0)).build();
 
-        assertThatThrownBy(() -> BatchValidator.validate(gap, 0))
-                .hasMessageContaining("offset delta 2, must be 3 to 2");
-        assertThatThrownBy(() -> BatchValidator.validate(backwards, 0))
+        assertThatThrownBy(() -> SampleBatch.validate(gap, 0)).hasMessageContaining("offset delta 2, must be 3 to 2");
+        assertThatThrownBy(() -> SampleBatch.validate(backwards, 0))
                 .hasMessageContaining("offset delta 0, must be 2 to 1");
     }
 
@@ -97,7 +96,7 @@ final class BatchValidatorTest {
         long right = batch.maxTimestamp();
         batch.setMaxTimestamp(right + 5);
 
-        BatchValidator.validate(batch, 0);
+        SampleBatch.validate(batch, 0);
 
         assertThat(batch.maxTimestamp()).isEqualTo(right);
         assertThat(batch.isCrcValid()).isTrue();
@@ -124,7 +123,7 @@ final class BatchValidatorTest {
         RecordBatch batch = RecordBatch.at(buffer, 0);
         batch.renewCrc();
 
-        assertThatThrownBy(() -> BatchValidator.validate(batch, 1 << 20))
+        assertThatThrownBy(() -> SampleBatch.validate(batch, 1 << 20))
                 .isInstanceOfSatisfying(
                         BrokerException.class, e -> assertThat(e.code()).isEqualTo(code))
                 .hasMessageContaining(message);

@@ -45,10 +45,10 @@ final class DamagedBatchTest {
             int flippedByte = bit / 8;
             if (flippedByte < RecordBatch.LENGTH_AT
                     || (flippedByte >= RecordBatch.LEADER_EPOCH_AT && flippedByte < RecordBatch.MAGIC_AT)) {
-                BatchValidator.validate(RecordBatch.at(whole, 0), MAX_INFLATED_BYTES);
+                SampleBatch.validate(RecordBatch.at(whole, 0), MAX_INFLATED_BYTES);
                 assertThat(SampleBatch.read(RecordBatch.at(whole, 0))).isEqualTo(sent);
             } else {
-                assertThatThrownBy(() -> BatchValidator.validate(RecordBatch.at(whole, 0), MAX_INFLATED_BYTES))
+                assertThatThrownBy(() -> SampleBatch.validate(RecordBatch.at(whole, 0), MAX_INFLATED_BYTES))
                         .as("bit %d", bit)
                         .isInstanceOfSatisfying(BrokerException.class, DamagedBatchTest::isCorrupt);
             }
@@ -66,7 +66,7 @@ final class DamagedBatchTest {
             RecordBatch batch = RecordBatch.at(ByteBuffer.wrap(changed.clone()), 0);
             batch.renewCrc();
 
-            boolean valid = isAccepted(() -> BatchValidator.validate(batch, MAX_INFLATED_BYTES));
+            boolean valid = isAccepted(() -> SampleBatch.validate(batch, MAX_INFLATED_BYTES));
             boolean readable = isAccepted(() -> SampleBatch.read(batch));
             assertThat(readable || !valid).as("what was validated can be read").isTrue();
         });
@@ -87,7 +87,7 @@ final class DamagedBatchTest {
                     .compressed(sample.compression())
                     .build(count, count - 1);
 
-            boolean valid = isAccepted(() -> BatchValidator.validate(batch, MAX_INFLATED_BYTES));
+            boolean valid = isAccepted(() -> SampleBatch.validate(batch, MAX_INFLATED_BYTES));
             boolean readable = isAccepted(() -> SampleBatch.read(batch));
             assertThat(readable || !valid).as("what was validated can be read").isTrue();
         });
@@ -107,7 +107,7 @@ final class DamagedBatchTest {
                     (compressed ? raw.compressed(codec) : raw.claiming(codec)).build(count, lastOffsetDelta);
 
             isAccepted(() -> SampleBatch.read(batch));
-            isAccepted(() -> BatchValidator.validate(batch, MAX_INFLATED_BYTES));
+            isAccepted(() -> SampleBatch.validate(batch, MAX_INFLATED_BYTES));
             isAccepted(() -> RecordBatch.at(ByteBuffer.wrap(noise), 0));
         });
     }

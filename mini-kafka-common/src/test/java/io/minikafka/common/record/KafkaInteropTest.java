@@ -52,7 +52,7 @@ final class KafkaInteropTest {
 
             RecordBatch ours = RecordBatch.at(written, 0);
 
-            BatchValidator.validate(ours, MAX_INFLATED_BYTES);
+            SampleBatch.validate(ours, MAX_INFLATED_BYTES);
             assertSameHeader(ours, onlyBatch(written));
             assertThat(SampleBatch.read(ours)).isEqualTo(sample.records());
         });
@@ -120,14 +120,14 @@ final class KafkaInteropTest {
 
             SampleBatch direct = new SampleBatch(first.compression(), first.records(), producer, first.arrayBytes());
             assertThat(stamped).isEqualTo(direct.build());
-            BatchValidator.validate(RecordBatch.at(stamped, 0), MAX_INFLATED_BYTES);
+            SampleBatch.validate(RecordBatch.at(stamped, 0), MAX_INFLATED_BYTES);
         });
     }
 
     private static void assertSameHeader(RecordBatch ours, MutableRecordBatch kafkas) {
         assertThat(ours.isCrcValid()).isTrue();
         assertThat(ours.crc()).isEqualTo(kafkas.checksum());
-        assertThat(ours.magic()).isEqualTo(kafkas.magic());
+        assertThat(ours.slice().get(RecordBatch.MAGIC_AT)).isEqualTo(kafkas.magic());
         assertThat(ours.sizeInBytes()).isEqualTo(kafkas.sizeInBytes());
         assertThat(ours.baseOffset()).isEqualTo(kafkas.baseOffset());
         assertThat(ours.lastOffset()).isEqualTo(kafkas.lastOffset());

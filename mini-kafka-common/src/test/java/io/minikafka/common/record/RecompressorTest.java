@@ -33,7 +33,7 @@ final class RecompressorTest {
             }
 
             RecordBatch batch = RecordBatch.at(stored, 0);
-            BatchValidator.validate(batch, MAX_INFLATED_BYTES);
+            SampleBatch.validate(batch, MAX_INFLATED_BYTES);
             assertThat(batch.sizeInBytes()).isEqualTo(stored.limit());
             assertThat(batch.compression()).isEqualTo(target);
             assertThat(SampleBatch.read(batch)).isEqualTo(sample.records());

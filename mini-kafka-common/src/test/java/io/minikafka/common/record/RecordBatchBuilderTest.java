@@ -85,13 +85,13 @@ final class RecordBatchBuilderTest {
     @Test
     void itKnowsTheLatestTimestamp() {
         RecordBatchBuilder builder = new RecordBatchBuilder(new byte[1024], Compression.NONE);
-        assertThat(builder.maxTimestamp()).isEqualTo(RecordBatch.NO_TIMESTAMP);
 
         for (long timestamp : new long[] {5, 9, 7, 9, 2}) {
             builder.append(timestamp, null, null, null);
         }
 
-        assertThat(builder.maxTimestamp()).isEqualTo(9);
+        ByteBuffer built = builder.build(-1, (short) -1, -1);
+        assertThat(RecordBatch.at(built, 0).maxTimestamp()).isEqualTo(9);
     }
 
     @Test

@@ -71,7 +71,7 @@ final class RecordCursorTest {
 
             assertThatThrownBy(() -> SampleBatch.read(batch))
                     .isInstanceOfSatisfying(BrokerException.class, RecordCursorTest::isCorrupt);
-            assertThatThrownBy(() -> BatchValidator.validate(batch, 1 << 20))
+            assertThatThrownBy(() -> SampleBatch.validate(batch, 1 << 20))
                     .isInstanceOfSatisfying(
                             BrokerException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.INVALID_RECORD));
         }
@@ -109,7 +109,7 @@ final class RecordCursorTest {
             assertThatThrownBy(() -> SampleBatch.read(raw.build(1, 0)))
                     .isInstanceOfSatisfying(BrokerException.class, RecordCursorTest::isCorrupt)
                     .hasMessageContaining("are left over after it");
-            BatchValidator.validate(raw.build(2, 1), 1 << 20);
+            SampleBatch.validate(raw.build(2, 1), 1 << 20);
         }
     }
 
@@ -142,7 +142,7 @@ final class RecordCursorTest {
 
             assertThat(SampleBatch.read(batch)).isEqualTo(sample.records());
             assertThat(SampleBatch.read(onDirectMemory(batch))).isEqualTo(sample.records());
-            BatchValidator.validate(batch, 1 << 20);
+            SampleBatch.validate(batch, 1 << 20);
         }
     }
 
@@ -163,7 +163,7 @@ final class RecordCursorTest {
                         BrokerException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.MESSAGE_TOO_LARGE))
                 .hasMessageContaining("stored in " + bomb.sizeInBytes() + " bytes")
                 .hasMessageContaining("limit of 1048576 bytes");
-        assertThatThrownBy(() -> BatchValidator.validate(bomb, 60 << 20))
+        assertThatThrownBy(() -> SampleBatch.validate(bomb, 60 << 20))
                 .isInstanceOfSatisfying(
                         BrokerException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.MESSAGE_TOO_LARGE));
         assertThat(allocatedBytes() - before).isLessThan(8 << 20);
@@ -178,9 +178,9 @@ final class RecordCursorTest {
         int inflated = sample.builder().sizeInBytes() - RecordBatch.HEADER_BYTES;
         RecordBatch batch = RecordBatch.at(sample.build(), 0);
 
-        BatchValidator.validate(batch, inflated);
+        SampleBatch.validate(batch, inflated);
 
-        assertThatThrownBy(() -> BatchValidator.validate(batch, inflated - 1))
+        assertThatThrownBy(() -> SampleBatch.validate(batch, inflated - 1))
                 .hasMessageContaining("limit of " + (inflated - 1));
     }
 
@@ -269,7 +269,7 @@ final class RecordCursorTest {
 
         RecordBatch batch = RecordBatch.at(buffer, 13);
 
-        BatchValidator.validate(batch, 0);
+        SampleBatch.validate(batch, 0);
         assertThat(SampleBatch.read(batch)).isEqualTo(sample.records());
         assertThat(batch.slice()).isEqualTo(built);
         assertThat(buffer.position()).isEqualTo(5);
@@ -313,7 +313,7 @@ final class RecordCursorTest {
     void theValidationOfLz4CopiesNeitherTheBatchNorItsBlocks() {
         RecordBatch batch = onDirectMemory(
                 RecordBatch.at(SampleBatch.small(Compression.LZ4, 5000).build(), 0));
-        BatchValidator.validate(batch, 1 << 20); // gives this thread its spare block
+        SampleBatch.validate(batch, 1 << 20); // gives this thread its spare block
         long before = allocatedBytes();
 
         try (RecordCursor records = RecordRules.NONE.cursor(batch, InflateBudget.ofEachBatch(1 << 20))) {

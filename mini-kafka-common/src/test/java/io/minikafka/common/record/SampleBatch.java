@@ -64,6 +64,11 @@ record SampleBatch(Compression compression, List<SampleRecord> records, Producer
         return builder().build(producer.id, producer.epoch, producer.baseSequence);
     }
 
+    /** Validates a batch as the broker does for a topic without rules. */
+    static void validate(RecordBatch batch, int maxInflatedBytes) {
+        BatchValidator.validate(batch, InflateBudget.ofEachBatch(maxInflatedBytes), RecordRules.NONE);
+    }
+
     /** Returns a copy of the bytes from 0 to the buffer's limit. */
     static byte[] bytesOf(ByteBuffer buffer) {
         byte[] bytes = new byte[buffer.limit()];

@@ -54,7 +54,7 @@ final class UsualRecordsTest {
         byte[] body = {0, 0, 0, 1, 1, 2, 1, 1}; // no key, no value, one header with the lengths -1 and -1
         RecordBatch batch = new RawBatch().record(body).build();
 
-        assertThatThrownBy(() -> BatchValidator.validate(batch, 0)).hasMessageContaining("header name of length -1");
+        assertThatThrownBy(() -> SampleBatch.validate(batch, 0)).hasMessageContaining("header name of length -1");
     }
 
     @Test

@@ -33,7 +33,7 @@ final class PemKeyTest {
     }
 
     static Certificate certificate(String name) throws Exception {
-        return TrustStore.certificates(file(name + ".pem")).get(0);
+        return TlsFile.read(file(name + ".pem")).certificates().get(0);
     }
 
     static PrivateKey key(Path file, String password, Certificate certificate) throws IOException {

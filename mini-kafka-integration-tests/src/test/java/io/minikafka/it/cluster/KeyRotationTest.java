@@ -15,9 +15,14 @@ import io.minikafka.doubles.RawClient;
 import io.minikafka.testing.FreePorts;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -92,9 +97,16 @@ final class KeyRotationTest {
                 assertThatThrownBy(() -> firstByteForBroker(id, 0, protocol)).isInstanceOf(IOException.class);
             }
         }
-        assertThat(TrustStore.certificates(ClusterKey.certificateOf(key(3))))
+        assertThat(certificates(3))
                 .as("the old key cannot pose as a broker to clients")
-                .doesNotContainAnyElementsOf(TrustStore.certificates(ClusterKey.certificateOf(key(0))));
+                .isNotEmpty()
+                .doesNotContainAnyElementsOf(certificates(0));
+    }
+
+    private List<Certificate> certificates(int step) throws IOException, CertificateException {
+        try (InputStream in = Files.newInputStream(ClusterKey.certificateOf(key(step)))) {
+            return List.copyOf(CertificateFactory.getInstance("X.509").generateCertificates(in));
+        }
     }
 
     /** Step 0 is the old key. */

@@ -13,16 +13,19 @@ import io.minikafka.common.tls.TrustStore;
 import io.minikafka.it.TestBroker;
 import io.minikafka.it.cli.CliTestBase;
 import io.netty.util.LeakPresenceDetector;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -174,8 +177,9 @@ final class RefusedCertificateTest {
     @Test
     void theLogNamesTheIssuerOfTheClientAndNotThatOfAnAppendedCertificate() throws Exception {
         TestCertificate own = TestCertificate.root("elsewhere").client("mixed", -1, 9);
-        Certificate[] sent = TrustStore.certificates(
-                        "sent", own.certificate() + root.intermediate(9).certificate())
+        String pem = own.certificate() + root.intermediate(9).certificate();
+        Certificate[] sent = CertificateFactory.getInstance("X.509")
+                .generateCertificates(new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII)))
                 .toArray(Certificate[]::new);
         PrivateKey key = KeyStoreFile.read(own.writeTo(folder.resolve("mixed.pem")), "PEM", "", "")
                 .get(0)

@@ -2,8 +2,10 @@ package io.minikafka.benchmarks.micro;
 
 import io.minikafka.common.record.BatchValidator;
 import io.minikafka.common.record.Compression;
+import io.minikafka.common.record.InflateBudget;
 import io.minikafka.common.record.RecordBatch;
 import io.minikafka.common.record.RecordBatchBuilder;
+import io.minikafka.common.record.RecordRules;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Random;
@@ -58,7 +60,8 @@ public class BatchBenchmark {
 
     @Benchmark
     public int validate() {
-        BatchValidator.validate(received, RecordBatch.DEFAULT_MAX_INFLATED_BYTES);
+        BatchValidator.validate(
+                received, InflateBudget.ofEachBatch(RecordBatch.DEFAULT_MAX_INFLATED_BYTES), RecordRules.NONE);
         return received.sizeInBytes();
     }
 }
