@@ -10,8 +10,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,8 +22,7 @@ public final class AdminConfig {
             "Longest time for one call with all its retries, in ms");
 
     /** All settings, in the order of {@code docs/reference/settings.md}. */
-    public static final List<Key<?>> KEYS = Stream.concat(ClientConfig.KEYS.stream(), Stream.of(DEFAULT_API_TIMEOUT_MS))
-            .collect(Collectors.toUnmodifiableList());
+    public static final List<Key<?>> KEYS = Settings.keysOf(ClientConfig.KEYS, List.of(DEFAULT_API_TIMEOUT_MS));
 
     private static final Logger LOG = LoggerFactory.getLogger(AdminConfig.class);
 

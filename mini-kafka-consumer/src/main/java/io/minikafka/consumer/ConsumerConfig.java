@@ -17,8 +17,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -163,38 +161,37 @@ public final class ConsumerConfig {
             "Classes that implement ConsumerInterceptor, in the order in which they are called");
 
     /** All settings, in the order of {@code docs/reference/settings.md}. */
-    public static final List<Key<?>> KEYS = Stream.concat(
-                    ClientConfig.KEYS.stream(),
-                    Stream.of(
-                            GROUP_ID,
-                            GROUP_INSTANCE_ID,
-                            AUTO_OFFSET_RESET,
-                            ENABLE_AUTO_COMMIT,
-                            AUTO_COMMIT_INTERVAL_MS,
-                            MAX_POLL_RECORDS,
-                            MAX_POLL_INTERVAL_MS,
-                            SESSION_TIMEOUT_MS,
-                            GROUP_REMOTE_ASSIGNOR,
-                            FETCH_MIN_BYTES,
-                            FETCH_MAX_BYTES,
-                            MAX_PARTITION_FETCH_BYTES,
-                            FETCH_MAX_WAIT_MS,
-                            KEY_DESERIALIZER,
-                            VALUE_DESERIALIZER,
-                            CHECK_CRCS,
-                            DEFAULT_API_TIMEOUT_MS,
-                            ISOLATION_LEVEL,
-                            CLIENT_RACK,
-                            FETCH_SEARCH,
-                            FETCH_WHERE,
-                            FETCH_MATCH_CASE,
-                            FETCH_SKIP_UNTESTABLE,
-                            ALLOW_AUTO_CREATE_TOPICS,
-                            PREFETCH_MAX_BYTES,
-                            EXCLUDE_INTERNAL_TOPICS,
-                            PARTITION_ASSIGNMENT_STRATEGY,
-                            INTERCEPTOR_CLASSES))
-            .collect(Collectors.toUnmodifiableList());
+    public static final List<Key<?>> KEYS = Settings.keysOf(
+            ClientConfig.KEYS,
+            List.of(
+                    GROUP_ID,
+                    GROUP_INSTANCE_ID,
+                    AUTO_OFFSET_RESET,
+                    ENABLE_AUTO_COMMIT,
+                    AUTO_COMMIT_INTERVAL_MS,
+                    MAX_POLL_RECORDS,
+                    MAX_POLL_INTERVAL_MS,
+                    SESSION_TIMEOUT_MS,
+                    GROUP_REMOTE_ASSIGNOR,
+                    FETCH_MIN_BYTES,
+                    FETCH_MAX_BYTES,
+                    MAX_PARTITION_FETCH_BYTES,
+                    FETCH_MAX_WAIT_MS,
+                    KEY_DESERIALIZER,
+                    VALUE_DESERIALIZER,
+                    CHECK_CRCS,
+                    DEFAULT_API_TIMEOUT_MS,
+                    ISOLATION_LEVEL,
+                    CLIENT_RACK,
+                    FETCH_SEARCH,
+                    FETCH_WHERE,
+                    FETCH_MATCH_CASE,
+                    FETCH_SKIP_UNTESTABLE,
+                    ALLOW_AUTO_CREATE_TOPICS,
+                    PREFETCH_MAX_BYTES,
+                    EXCLUDE_INTERNAL_TOPICS,
+                    PARTITION_ASSIGNMENT_STRATEGY,
+                    INTERCEPTOR_CLASSES));
 
     private static final Logger LOG = LoggerFactory.getLogger(ConsumerConfig.class);
 

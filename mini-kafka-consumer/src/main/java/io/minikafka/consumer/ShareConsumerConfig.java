@@ -9,11 +9,9 @@ import io.minikafka.common.config.Settings;
 import io.minikafka.common.metrics.ClientMetrics;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The settings of a share consumer, with Kafka's names and defaults. Immutable. */
 public final class ShareConsumerConfig {
@@ -28,27 +26,26 @@ public final class ShareConsumerConfig {
     public static final Key<String> SHARE_ACQUIRE_MODE = new Key<>(
             "share.acquire.mode",
             "batch_optimized",
-            new Parser<>("one of batch_optimized, record_limit", ShareConsumerConfig::acquireMode),
+            Parser.oneOfInAnyCase("batch_optimized", "record_limit"), // as in Kafka
             "With record_limit, a poll returns at most max.poll.records. With batch_optimized, it may return more in"
                     + " order to complete a batch");
 
     /** All settings, in the order of {@code docs/reference/settings.md}. */
-    public static final List<Key<?>> KEYS = Stream.concat(
-                    ClientConfig.KEYS.stream(),
-                    Stream.of(
-                            GROUP_ID,
-                            SHARE_ACKNOWLEDGEMENT_MODE,
-                            SHARE_ACQUIRE_MODE,
-                            ConsumerConfig.MAX_POLL_RECORDS,
-                            ConsumerConfig.MAX_POLL_INTERVAL_MS,
-                            ConsumerConfig.FETCH_MAX_BYTES,
-                            ConsumerConfig.FETCH_MAX_WAIT_MS,
-                            ConsumerConfig.KEY_DESERIALIZER,
-                            ConsumerConfig.VALUE_DESERIALIZER,
-                            ConsumerConfig.CHECK_CRCS,
-                            ConsumerConfig.DEFAULT_API_TIMEOUT_MS,
-                            ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS))
-            .collect(Collectors.toUnmodifiableList());
+    public static final List<Key<?>> KEYS = Settings.keysOf(
+            ClientConfig.KEYS,
+            List.of(
+                    GROUP_ID,
+                    SHARE_ACKNOWLEDGEMENT_MODE,
+                    SHARE_ACQUIRE_MODE,
+                    ConsumerConfig.MAX_POLL_RECORDS,
+                    ConsumerConfig.MAX_POLL_INTERVAL_MS,
+                    ConsumerConfig.FETCH_MAX_BYTES,
+                    ConsumerConfig.FETCH_MAX_WAIT_MS,
+                    ConsumerConfig.KEY_DESERIALIZER,
+                    ConsumerConfig.VALUE_DESERIALIZER,
+                    ConsumerConfig.CHECK_CRCS,
+                    ConsumerConfig.DEFAULT_API_TIMEOUT_MS,
+                    ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS));
 
     /** Settings of other consumers that would mislead here, and what to use. Kafka refuses them, too. */
     private static final Map<String, String> REFUSED = Map.of(
@@ -108,14 +105,5 @@ public final class ShareConsumerConfig {
             throw new ConfigException("group.id is missing; allowed: the name of a share group");
         }
         return config;
-    }
-
-    /** Kafka ignores the case of this value. */
-    private static String acquireMode(String text) {
-        String mode = text.toLowerCase(Locale.ROOT);
-        if (!mode.equals("batch_optimized") && !mode.equals("record_limit")) {
-            throw new IllegalArgumentException(text);
-        }
-        return mode;
     }
 }

@@ -17,8 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -153,33 +151,32 @@ public final class ProducerConfig {
             "Time after which the broker aborts an open transaction, in ms");
 
     /** All settings, in the order of {@code docs/reference/settings.md}. */
-    public static final List<Key<?>> KEYS = Stream.concat(
-                    ClientConfig.KEYS.stream(),
-                    Stream.of(
-                            KEY_SERIALIZER,
-                            VALUE_SERIALIZER,
-                            ACKS,
-                            LINGER_MS,
-                            BATCH_SIZE,
-                            BUFFER_MEMORY,
-                            MAX_BLOCK_MS,
-                            MAX_REQUEST_SIZE,
-                            MAX_IN_FLIGHT,
-                            DELIVERY_TIMEOUT_MS,
-                            RETRIES,
-                            COMPRESSION_TYPE,
-                            GZIP_LEVEL,
-                            LZ4_LEVEL,
-                            ZSTD_LEVEL,
-                            PARTITIONER_CLASS,
-                            IGNORE_KEYS,
-                            AVAILABILITY_TIMEOUT_MS,
-                            ADAPTIVE_PARTITIONING,
-                            INTERCEPTOR_CLASSES,
-                            ENABLE_IDEMPOTENCE,
-                            TRANSACTIONAL_ID,
-                            TRANSACTION_TIMEOUT_MS))
-            .collect(Collectors.toUnmodifiableList());
+    public static final List<Key<?>> KEYS = Settings.keysOf(
+            ClientConfig.KEYS,
+            List.of(
+                    KEY_SERIALIZER,
+                    VALUE_SERIALIZER,
+                    ACKS,
+                    LINGER_MS,
+                    BATCH_SIZE,
+                    BUFFER_MEMORY,
+                    MAX_BLOCK_MS,
+                    MAX_REQUEST_SIZE,
+                    MAX_IN_FLIGHT,
+                    DELIVERY_TIMEOUT_MS,
+                    RETRIES,
+                    COMPRESSION_TYPE,
+                    GZIP_LEVEL,
+                    LZ4_LEVEL,
+                    ZSTD_LEVEL,
+                    PARTITIONER_CLASS,
+                    IGNORE_KEYS,
+                    AVAILABILITY_TIMEOUT_MS,
+                    ADAPTIVE_PARTITIONING,
+                    INTERCEPTOR_CLASSES,
+                    ENABLE_IDEMPOTENCE,
+                    TRANSACTIONAL_ID,
+                    TRANSACTION_TIMEOUT_MS));
 
     private static final Logger LOG = LoggerFactory.getLogger(ProducerConfig.class);
 

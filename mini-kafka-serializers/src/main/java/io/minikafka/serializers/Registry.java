@@ -27,7 +27,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /** The schema registry of a client's brokers, and the settings of one serializer or deserializer. Calls block. Threads: any. */
 final class Registry implements AutoCloseable {
@@ -50,7 +49,7 @@ final class Registry implements AutoCloseable {
 
     private static Map<String, Object> only(List<Key<?>> keys, Map<String, ?> configs) {
         Map<String, Object> named = ClientSettings.byName(configs);
-        named.keySet().retainAll(keys.stream().map(Key::name).collect(Collectors.toSet()));
+        named.keySet().retainAll(Settings.namesOf(keys));
         return named;
     }
 

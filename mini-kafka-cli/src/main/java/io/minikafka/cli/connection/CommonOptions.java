@@ -18,8 +18,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -193,9 +191,7 @@ public final class CommonOptions {
             case "produce" -> ProducerConfig.KEYS;
             case "consume", "dead-letters" -> ConsumerConfig.KEYS;
             case "work" -> ShareConsumerConfig.KEYS;
-            case "latency", "redrive", "discard", "copy" ->
-                Stream.concat(ProducerConfig.KEYS.stream(), ConsumerConfig.KEYS.stream())
-                        .toList();
+            case "latency", "redrive", "discard", "copy" -> Settings.keysOf(ProducerConfig.KEYS, ConsumerConfig.KEYS);
             default -> List.of();
         };
     }
@@ -238,7 +234,7 @@ public final class CommonOptions {
     /** Of the settings of clients, those about TLS. */
     public Settings tlsSettings() {
         Map<String, String> settings = clientSettings();
-        settings.keySet().retainAll(ClientTls.KEYS.stream().map(Key::name).collect(Collectors.toSet()));
+        settings.keySet().retainAll(Settings.namesOf(ClientTls.KEYS));
         References.resolve(settings);
         return Settings.parse(ClientTls.KEYS, settings);
     }

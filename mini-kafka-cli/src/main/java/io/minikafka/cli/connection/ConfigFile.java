@@ -7,6 +7,7 @@ import io.minikafka.cli.failure.CliException;
 import io.minikafka.common.config.Key;
 import io.minikafka.common.config.Nearest;
 import io.minikafka.common.config.SettingText;
+import io.minikafka.common.config.Settings;
 import io.minikafka.common.text.UserText;
 import io.minikafka.common.tls.ClientTls;
 import io.minikafka.consumer.ConsumerConfig;
@@ -79,9 +80,7 @@ record ConfigFile(String option, Path path, SortedMap<String, String> settings) 
      * @throws CliException for a misspelling of a setting that the file lacks, if that loses data or security
      */
     List<String> unused(List<Key<?>> keys) {
-        Set<String> used = new HashSet<>();
-        keys.forEach(key -> used.add(key.name()));
-        return unused(used::contains);
+        return unused(Settings.namesOf(keys)::contains);
     }
 
     List<String> unused(Predicate<String> used) {
@@ -126,10 +125,8 @@ record ConfigFile(String option, Path path, SortedMap<String, String> settings) 
     }
 
     private static Set<String> knownNames() {
-        Set<String> names = new HashSet<>();
-        for (List<Key<?>> keys : List.of(AdminConfig.KEYS, ProducerConfig.KEYS, ConsumerConfig.KEYS)) {
-            keys.forEach(key -> names.add(key.name()));
-        }
+        Set<String> names = new HashSet<>(
+                Settings.namesOf(Settings.keysOf(AdminConfig.KEYS, ProducerConfig.KEYS, ConsumerConfig.KEYS)));
         try (InputStream in = ConfigFile.class.getResourceAsStream(KAFKA_NAMES)) {
             new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().forEach(names::add);
         } catch (IOException e) {

@@ -10,7 +10,7 @@ import io.minikafka.cli.terminal.BrokenPipe;
 import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.cli.terminal.OptionValue;
 import io.minikafka.common.acl.AclOperation;
-import io.minikafka.common.config.Key;
+import io.minikafka.common.config.Settings;
 import io.minikafka.common.serialization.ByteArrayDeserializer;
 import io.minikafka.consumer.AcknowledgeType;
 import io.minikafka.consumer.ConsumerRecord;
@@ -145,7 +145,7 @@ public final class QueuesWork extends ClientCommand {
                 Optional.ofNullable(timeLimit).map(text -> OptionValue.positiveTime("--time-limit", text));
         JobProcess.requireProgram(command.get(0));
         Map<String, String> all = settings.over(common, ownSettings(), ShareConsumerConfig.KEYS);
-        all.keySet().retainAll(ShareConsumerConfig.KEYS.stream().map(Key::name).toList());
+        all.keySet().retainAll(Settings.namesOf(ShareConsumerConfig.KEYS));
         try (Session session = new Session(common, AclOperation.READ)) {
             JobReport report = new JobReport(streams, common.json(), session, groupId);
             List<String> chosen = chooseTopics(new WorkerTopics(session, groupId), report);

@@ -38,7 +38,7 @@ final class FileCheck {
 
     FileCheck(Progress progress, Map<String, String> producerSettings) {
         Map<String, String> given = new HashMap<>(producerSettings);
-        given.keySet().retainAll(LIMITS.stream().map(Key::name).toList());
+        given.keySet().retainAll(Settings.namesOf(LIMITS));
         References.resolve(given);
         this.progress = progress;
         this.limits = Settings.parse(LIMITS, given);

@@ -37,8 +37,7 @@ final class PasswordCheck {
         References.resolve(login);
         login.put("security.protocol", "PLAINTEXT"); // so that no user is required
         boolean usesPassword = !"OAUTHBEARER".equalsIgnoreCase(ownSettings.get("sasl.mechanism"));
-        List<Key<?>> keys = new ArrayList<>(Credentials.PASSWORD_KEYS);
-        keys.add(ClientTls.SECURITY_PROTOCOL);
+        List<Key<?>> keys = Settings.keysOf(Credentials.PASSWORD_KEYS, List.of(ClientTls.SECURITY_PROTOCOL));
         return usesPassword
                 && Credentials.ofPassword(Settings.parse(keys, login))
                         .filter(own -> own.user.equals(name))

@@ -7,7 +7,6 @@ import io.minikafka.common.metrics.MetricsConfig;
 import io.minikafka.common.tls.ClientTls;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -61,16 +60,20 @@ public final class ClientConfig {
             "Maximum size of a frame that the client receives or sends, in bytes");
 
     /** In the order in which {@code docs/reference/settings.md} shows them. */
-    public static final List<Key<?>> KEYS = withMetricsAndSecurity(List.of(
-            BOOTSTRAP_SERVERS,
-            CLIENT_ID,
-            REQUEST_TIMEOUT_MS,
-            RETRY_BACKOFF_MS,
-            RETRY_BACKOFF_MAX_MS,
-            METADATA_MAX_AGE_MS,
-            METADATA_RECOVERY_STRATEGY,
-            CONNECTION_SETUP_TIMEOUT_MS,
-            RECEIVE_MAX_BYTES));
+    public static final List<Key<?>> KEYS = Settings.keysOf(
+            List.of(
+                    BOOTSTRAP_SERVERS,
+                    CLIENT_ID,
+                    REQUEST_TIMEOUT_MS,
+                    RETRY_BACKOFF_MS,
+                    RETRY_BACKOFF_MAX_MS,
+                    METADATA_MAX_AGE_MS,
+                    METADATA_RECOVERY_STRATEGY,
+                    CONNECTION_SETUP_TIMEOUT_MS,
+                    RECEIVE_MAX_BYTES),
+            MetricsConfig.KEYS,
+            ClientTls.KEYS,
+            Credentials.KEYS);
 
     public final List<InetSocketAddress> bootstrapServers;
     public final String clientId;
@@ -99,14 +102,6 @@ public final class ClientConfig {
         this.metrics = new MetricsConfig(settings);
         this.tls = ClientTls.of(settings);
         this.credentials = Credentials.of(settings);
-    }
-
-    private static List<Key<?>> withMetricsAndSecurity(List<Key<?>> own) {
-        List<Key<?>> all = new ArrayList<>(own);
-        all.addAll(MetricsConfig.KEYS);
-        all.addAll(ClientTls.KEYS);
-        all.addAll(Credentials.KEYS);
-        return List.copyOf(all);
     }
 
     /** {@code settings} must have been parsed with {@link #KEYS}, among others. */

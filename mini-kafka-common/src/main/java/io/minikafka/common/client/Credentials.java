@@ -18,7 +18,6 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Who a client is, and how it proves that. Immutable. Not for applications. */
 public final class Credentials {
@@ -47,9 +46,7 @@ public final class Credentials {
             "User name and password in the JAAS syntax of Apache Kafka's clients: MODULE required username=\"ann\" password=\"...\";");
 
     /** In the order of {@code docs/reference/settings.md}. */
-    static final List<Key<?>> KEYS = Stream.concat(
-                    Stream.of(USER, PASSWORD, MECHANISM, JAAS), TokenSource.KEYS.stream())
-            .collect(Collectors.toUnmodifiableList());
+    static final List<Key<?>> KEYS = Settings.keysOf(List.of(USER, PASSWORD, MECHANISM, JAAS), TokenSource.KEYS);
 
     private static final Key<String> PASSWORD_MECHANISM = new Key<>(
             MECHANISM.name(),

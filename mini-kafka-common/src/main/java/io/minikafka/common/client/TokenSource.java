@@ -16,8 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Where a client gets its token for OAUTHBEARER. Each login asks again, because tokens expire. */
 final class TokenSource {
@@ -35,8 +33,7 @@ final class TokenSource {
                     + " alternative to a token file. It is called for each authentication and may block");
 
     /** In the order of {@code docs/reference/settings.md}. */
-    static final List<Key<?>> KEYS = Stream.concat(Stream.of(URL, RETRIEVER), ClientCredentials.KEYS.stream())
-            .collect(Collectors.toUnmodifiableList());
+    static final List<Key<?>> KEYS = Settings.keysOf(List.of(URL, RETRIEVER), ClientCredentials.KEYS);
 
     /** These classes of Kafka use {@link #URL}, as this client does without a class. */
     private static final List<String> KAFKA_RETRIEVERS = List.of(

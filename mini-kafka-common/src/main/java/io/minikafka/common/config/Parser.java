@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 
 /** Parses the text of a setting, and says what is allowed: in errors and in {@code docs/reference/settings.md}. */
@@ -94,13 +95,21 @@ public final class Parser<T> {
     }
 
     public static Parser<String> oneOf(String... values) {
-        List<String> list = Arrays.asList(values);
-        return new Parser<>("one of " + String.join(", ", list), text -> {
-            if (list.contains(text)) {
-                return text;
-            }
-            throw new IllegalArgumentException(text);
-        });
+        return oneOf(String::equals, values);
+    }
+
+    /** Accepts upper and lower case, and returns the value as it is written here. */
+    public static Parser<String> oneOfInAnyCase(String... values) {
+        return oneOf(String::equalsIgnoreCase, values);
+    }
+
+    private static Parser<String> oneOf(BiPredicate<String, String> isSame, String[] values) {
+        return new Parser<>(
+                "one of " + String.join(", ", values),
+                text -> Arrays.stream(values)
+                        .filter(value -> isSame.test(value, text))
+                        .findFirst()
+                        .orElseThrow(() -> new IllegalArgumentException(text)));
     }
 
     /** A comma-separated list with at least one element. */

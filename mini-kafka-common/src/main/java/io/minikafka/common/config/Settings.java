@@ -1,12 +1,13 @@
 package io.minikafka.common.config;
 
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** The parsed values of a list of keys. Immutable. */
 public final class Settings {
@@ -48,10 +49,7 @@ public final class Settings {
 
     /** A sentence for each unknown name, which suggests the key that it misspells. */
     public static Map<String, String> unknown(List<Key<?>> keys, Map<String, String> properties) {
-        Set<String> names = new HashSet<>();
-        for (Key<?> key : keys) {
-            names.add(key.name());
-        }
+        Set<String> names = namesOf(keys);
         Map<String, String> problems = new LinkedHashMap<>();
         for (String name : new TreeMap<>(properties).keySet()) {
             if (!names.contains(name)) {
@@ -62,6 +60,20 @@ public final class Settings {
             }
         }
         return problems;
+    }
+
+    /** The keys of all these lists, in their order. */
+    @SafeVarargs
+    public static List<Key<?>> keysOf(List<Key<?>>... lists) {
+        List<Key<?>> all = new ArrayList<>();
+        for (List<Key<?>> keys : lists) {
+            all.addAll(keys);
+        }
+        return List.copyOf(all);
+    }
+
+    public static Set<String> namesOf(List<Key<?>> keys) {
+        return keys.stream().map(Key::name).collect(Collectors.toSet());
     }
 
     @SuppressWarnings("unchecked") // parse() has stored the value of this key's parser

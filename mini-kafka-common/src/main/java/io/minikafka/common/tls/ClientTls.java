@@ -14,11 +14,9 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
@@ -35,7 +33,7 @@ public final class ClientTls {
     public static final Key<String> SECURITY_PROTOCOL = new Key<>(
             "security.protocol",
             PLAINTEXT,
-            inAnyCase(PLAINTEXT, SSL, SASL + PLAINTEXT, SASL + SSL),
+            Parser.oneOfInAnyCase(PLAINTEXT, SSL, SASL + PLAINTEXT, SASL + SSL),
             "SSL and SASL_SSL connect with TLS, and the two SASL values require credentials. If credentials"
                     + " are set, the client authenticates regardless of this setting");
     public static final Key<String> TRUSTSTORE = new Key<>(
@@ -87,22 +85,21 @@ public final class ClientTls {
             "ssl.keystore.certificate.chain", "", Parser.secret(), "The certificates of ssl.keystore.key as PEM text");
 
     /** In the order of {@code docs/reference/settings.md}. */
-    public static final List<Key<?>> KEYS = Stream.concat(
-                    Stream.of(
-                            SECURITY_PROTOCOL,
-                            TRUSTSTORE,
-                            TRUSTSTORE_TYPE,
-                            TRUSTSTORE_PASSWORD,
-                            TRUSTED,
-                            KEYSTORE,
-                            KEYSTORE_TYPE,
-                            KEYSTORE_PASSWORD,
-                            KEY,
-                            CHAIN,
-                            KEY_PASSWORD,
-                            IDENTIFICATION),
-                    TlsAlgorithms.KEYS.stream())
-            .collect(Collectors.toUnmodifiableList());
+    public static final List<Key<?>> KEYS = Settings.keysOf(
+            List.of(
+                    SECURITY_PROTOCOL,
+                    TRUSTSTORE,
+                    TRUSTSTORE_TYPE,
+                    TRUSTSTORE_PASSWORD,
+                    TRUSTED,
+                    KEYSTORE,
+                    KEYSTORE_TYPE,
+                    KEYSTORE_PASSWORD,
+                    KEY,
+                    CHAIN,
+                    KEY_PASSWORD,
+                    IDENTIFICATION),
+            TlsAlgorithms.KEYS);
 
     /** For {@link #ofInline}. */
     public static final List<Key<?>> INLINE_KEYS =
@@ -162,16 +159,6 @@ public final class ClientTls {
         } catch (IOException | GeneralSecurityException e) {
             throw new ConfigException("TLS cannot be used: " + e.getMessage(), e);
         }
-    }
-
-    /** As Kafka's clients take the name of a protocol. */
-    private static Parser<String> inAnyCase(String... names) {
-        return new Parser<>(
-                "one of " + String.join(", ", names),
-                text -> Arrays.stream(names)
-                        .filter(text::equalsIgnoreCase)
-                        .findAny()
-                        .orElseThrow(IllegalArgumentException::new));
     }
 
     /** Whether the protocol begins with a login. */

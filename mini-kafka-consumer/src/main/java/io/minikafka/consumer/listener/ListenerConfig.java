@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -86,7 +85,7 @@ final class ListenerConfig {
     /** Those of the given settings that all clients have. */
     Map<String, Object> ofProducer() {
         Map<String, Object> shared = new HashMap<>(given);
-        shared.keySet().retainAll(ClientConfig.KEYS.stream().map(Key::name).collect(Collectors.toSet()));
+        shared.keySet().retainAll(Settings.namesOf(ClientConfig.KEYS));
         return shared;
     }
 
