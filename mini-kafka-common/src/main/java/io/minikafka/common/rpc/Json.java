@@ -67,6 +67,19 @@ public final class Json {
         void writeTo(JsonGenerator out) throws IOException;
     }
 
+    /** Something that writes itself as one JSON object. */
+    public interface ObjectWriter extends Writer {
+        /** Writes the fields of the object, without the braces. */
+        void writeFields(JsonGenerator out) throws IOException;
+
+        @Override
+        default void writeTo(JsonGenerator out) throws IOException {
+            out.writeStartObject();
+            writeFields(out);
+            out.writeEndObject();
+        }
+    }
+
     /** Writes the fields of a value into an object that is open. */
     @FunctionalInterface
     public interface Fields<T> {

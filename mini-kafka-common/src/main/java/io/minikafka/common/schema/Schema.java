@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Objects;
 
 /** A schema as text, with what it refers to. Two are equal if they are spelled alike; the registry compares their normal forms. */
-public final class Schema implements Json.Writer {
+public final class Schema implements Json.ObjectWriter {
     public final SchemaType type;
     /** For Protobuf also a {@code FileDescriptorProto} in base64. */
     public final String text;
@@ -35,13 +35,6 @@ public final class Schema implements Json.Writer {
     }
 
     @Override
-    public void writeTo(JsonGenerator out) throws IOException {
-        out.writeStartObject();
-        writeFields(out);
-        out.writeEndObject();
-    }
-
-    /** The same without the braces. */
     public void writeFields(JsonGenerator out) throws IOException {
         out.writeStringField("schemaType", type.name());
         out.writeStringField("schema", text);

@@ -7,7 +7,7 @@ import io.minikafka.common.rpc.JsonObject;
 import java.io.IOException;
 
 /** One version of a subject. */
-public final class SchemaVersion implements Json.Writer {
+public final class SchemaVersion implements Json.ObjectWriter {
     /** In a request: the latest version. */
     public static final int LATEST = -1;
 
@@ -94,13 +94,6 @@ public final class SchemaVersion implements Json.Writer {
     }
 
     @Override
-    public void writeTo(JsonGenerator out) throws IOException {
-        out.writeStartObject();
-        writeFields(out);
-        out.writeEndObject();
-    }
-
-    /** The same without the braces. */
     public void writeFields(JsonGenerator out) throws IOException {
         out.writeStringField("subject", subject);
         out.writeNumberField("version", version);

@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** The settings of one subject, or the global ones. What is empty is not set. */
-public final class SubjectSettings implements Json.Writer {
+public final class SubjectSettings implements Json.ObjectWriter {
     public static final SubjectSettings NONE = new SubjectSettings(Optional.empty(), Optional.empty());
 
     /** What counts where nothing is set. */
@@ -71,13 +71,6 @@ public final class SubjectSettings implements Json.Writer {
     }
 
     @Override
-    public void writeTo(JsonGenerator out) throws IOException {
-        out.writeStartObject();
-        writeFields(out);
-        out.writeEndObject();
-    }
-
-    /** The same without the braces. */
     public void writeFields(JsonGenerator out) throws IOException {
         Json.writeIfPresent(out, "compatibility", compatibility.map(Enum::name));
         Json.writeIfPresent(out, "mode", mode.map(Enum::name));
