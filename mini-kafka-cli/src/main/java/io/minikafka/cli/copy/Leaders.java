@@ -20,7 +20,6 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 
 /** Sends requests with whole batches to the leaders of partitions, which the producer and the consumer do not offer. */
@@ -57,11 +56,8 @@ final class Leaders implements AutoCloseable {
     /** The caller must close the reply. */
     <R> CompletableFuture<Reply<R>> call(
             Cluster view, TopicPartition partition, RpcCall<R> request, ByteBuffer attachment) {
-        OptionalInt leader = view.topic(partition.topic())
-                .map(topic -> topic.leader(partition.partition()))
-                .orElse(OptionalInt.empty());
         // Any broker can say why a partition has no leader.
-        return CompletableFuture.completedFuture(leader)
+        return CompletableFuture.completedFuture(view.leader(partition))
                 .thenComposeAsync(
                         id -> id.isPresent() ? cluster.connection(id.getAsInt()) : cluster.any(), thread.loop())
                 .thenComposeAsync(

@@ -21,7 +21,6 @@ import java.util.concurrent.CompletableFuture;
 
 /** Writes and finds whole batches in the target. A producer cannot do this, because it chooses its own id and sequences. */
 record TargetLog(Session session, CopyJob job, Leaders leaders, String topicId) {
-    private static final int ACKS_ALL = -1;
     private static final int FETCH_BYTES = 1 << 20;
 
     long newProducerId() {
@@ -109,7 +108,7 @@ record TargetLog(Session session, CopyJob job, Leaders leaders, String topicId) 
     private CompletableFuture<Produce.Written> send(Cluster view, int partition, ByteBuffer batch) {
         Produce.Partition element = new Produce.Partition(
                 job.target(), partition, Optional.of(topicId), batch.remaining(), Optional.empty());
-        Produce.Request request = new Produce.Request(ACKS_ALL, leaders.timeoutMs(), List.of(element));
+        Produce.Request request = new Produce.Request(Produce.ACKS_ALL, leaders.timeoutMs(), List.of(element));
         return leaders.call(view, job.to(partition), request, batch).thenApply(reply -> {
             try (reply) {
                 return reply.result().partitions.get(0);

@@ -4,10 +4,8 @@ import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Reach;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
-import io.minikafka.common.api.ApiVersions;
 import io.minikafka.common.api.Metadata;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Checks the address that the broker names to its clients. They connect to it for records and groups, so both fail if it is
@@ -28,7 +26,7 @@ record AddressCheck(Session session, CommonOptions common) {
         String todo = hasOthers ? "start it if it does not run; else " + ADVICE : ADVICE;
         String told = "the broker tells clients to connect to " + address;
         try (Session named = open(common.at(address), hasOthers)) {
-            String found = named.call(new ApiVersions.Request(Optional.empty(), Optional.empty())).clusterId;
+            String found = named.versions().clusterId;
             return found.equals(clusterId)
                     ? Finding.ok("address", told + ", where they reach it")
                     : Finding.fail("address", told + ", but the broker there belongs to cluster " + found, ADVICE);

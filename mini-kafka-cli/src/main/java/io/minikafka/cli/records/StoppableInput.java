@@ -17,11 +17,8 @@ import java.util.concurrent.FutureTask;
  */
 final class StoppableInput implements Closeable {
     private final InputStream in;
-    private final ExecutorService reader = Executors.newSingleThreadExecutor(task -> {
-        Thread thread = new Thread(task, "mini-kafka-input");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService reader = Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().name("mini-kafka-input").daemon().factory());
     private volatile FutureTask<Integer> pending; // written by the command's thread; null until the first read
     private volatile boolean isStopped; // written by the thread that stops
 

@@ -1,9 +1,8 @@
 package io.minikafka.cli.terminal;
 
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.CodingErrorAction;
+import io.minikafka.common.rpc.Utf8;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 
@@ -22,16 +21,12 @@ public final class SafeText {
 
     /** Decodes UTF-8. If the bytes are not UTF-8, all that are not ASCII are shown as {@code \xff}. */
     public static String of(byte[] bytes) {
-        try {
-            return of(StandardCharsets.UTF_8
-                    .newDecoder()
-                    .onMalformedInput(CodingErrorAction.REPORT)
-                    .decode(ByteBuffer.wrap(bytes))
-                    .toString());
-        } catch (CharacterCodingException e) {
-            String latin = new String(bytes, StandardCharsets.ISO_8859_1);
-            return replaced(latin, c -> isUnsafe(c) || c > '~', SafeText::escape);
+        Optional<String> text = Utf8.decode(bytes);
+        if (text.isPresent()) {
+            return of(text.get());
         }
+        String latin = new String(bytes, StandardCharsets.ISO_8859_1);
+        return replaced(latin, c -> isUnsafe(c) || c > '~', SafeText::escape);
     }
 
     /** Escapes JSON without changing its meaning: unsafe characters only occur in strings, where JSON has escapes for them. */

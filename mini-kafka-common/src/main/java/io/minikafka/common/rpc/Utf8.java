@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** UTF-8 without replacement characters: what cannot be converted and back is not converted. */
-final class Utf8 {
+public final class Utf8 {
     private Utf8() {}
 
     static byte[] encode(String text, Supplier<BrokerException> onUnpairedSurrogate) {
@@ -25,7 +25,7 @@ final class Utf8 {
     }
 
     /** The text that these bytes are, or empty where they are no text. */
-    static Optional<String> decode(byte[] bytes) {
+    public static Optional<String> decode(byte[] bytes) {
         String text = new String(bytes, StandardCharsets.UTF_8); // a decoder's exception would take much longer
         boolean isExact = text.indexOf('\uFFFD') < 0 || Arrays.equals(text.getBytes(StandardCharsets.UTF_8), bytes);
         return isExact ? Optional.of(text) : Optional.empty();

@@ -3,11 +3,10 @@ package io.minikafka.consumer.listener;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.minikafka.common.OffsetAndMetadata;
+import io.minikafka.common.OffsetRanges;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.TreeMap;
 import java.util.zip.CRC32C;
 
 /**
@@ -36,8 +35,7 @@ final class FinishedRanges {
     /** Covers all ranges. */
     final Fingerprint fingerprint;
 
-    private final NavigableMap<Long, Long> ends =
-            new TreeMap<>(); // exclusive, by the first offset; no two ranges touch
+    private final OffsetRanges finished = new OffsetRanges();
 
     private FinishedRanges(long start, Fingerprint fingerprint) {
         this.start = start;
@@ -53,11 +51,11 @@ final class FinishedRanges {
         FinishedRanges ranges = new FinishedRanges(start, fingerprint);
         long first = start;
         for (long offset : unfinished) {
-            ranges.add(first, offset);
+            ranges.finished.add(first, offset);
             first = offset + 1;
         }
-        ranges.add(first, position);
-        inherited.ends.forEach((from, end) -> ranges.add(Math.max(from, position), end));
+        ranges.finished.add(first, position);
+        inherited.finished.ranges().forEach((from, end) -> ranges.finished.add(Math.max(from, position), end));
         return ranges;
     }
 
@@ -74,7 +72,7 @@ final class FinishedRanges {
             for (int i = 0; i + 1 < lengths.size(); i += 2) {
                 long first = Math.addExact(end, lengths.get(i));
                 end = Math.addExact(first, lengths.get(i + 1));
-                ranges.add(first, end);
+                ranges.finished.add(first, end);
             }
             return ranges;
         } catch (IllegalArgumentException | ArithmeticException e) {
@@ -87,7 +85,7 @@ final class FinishedRanges {
         List<Long> lengths = new ArrayList<>();
         long at = start - 1; // with inherited ranges the start can be finished, and no length may be 0
         int bits = 0;
-        for (Map.Entry<Long, Long> range : ends.entrySet()) {
+        for (Map.Entry<Long, Long> range : finished.ranges().entrySet()) {
             long end = range.getValue();
             bits += RunLengths.bitsOf(range.getKey() - at) + RunLengths.bitsOf(end - range.getKey());
             if (bits > MAX_BITS) {
@@ -124,15 +122,7 @@ final class FinishedRanges {
     }
 
     boolean contains(long offset) {
-        Map.Entry<Long, Long> range = ends.floorEntry(offset);
-        return range != null && offset < range.getValue();
-    }
-
-    /** Ranges are added in ascending order. */
-    private void add(long first, long end) {
-        if (first < end) {
-            ends.put(!ends.isEmpty() && ends.lastEntry().getValue() == first ? ends.lastKey() : first, end);
-        }
+        return finished.contains(offset);
     }
 
     private static String metadata(String fingerprint, String lengths, long offset, String scope) {
