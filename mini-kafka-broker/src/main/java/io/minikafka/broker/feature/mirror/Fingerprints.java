@@ -35,7 +35,6 @@ record Fingerprints(TargetCluster cluster, MirrorImage mirror, MirrorHistory.Kin
         }
         return fingerprints.equals(stored())
                 ? CompletableFuture.completedFuture(null)
-                : cluster.onLoop(
-                        cluster.metadata().submit(new MirrorCommand.Remember(mirror.name(), kind, fingerprints)));
+                : cluster.submit(new MirrorCommand.Remember(mirror.name(), kind, fingerprints));
     }
 }

@@ -23,6 +23,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -44,24 +45,18 @@ record OffsetCopy(
 
     /** @param expected the groups that have offsets here */
     CompletableFuture<Void> copy(LocalGroups here, Set<String> expected) {
-        List<String> ids = new ArrayList<>();
-        new TreeMap<>(now.groups().byId()).forEach((id, group) -> {
-            if (expected.contains(id)
-                    || !group.offsets().isEmpty()
-                    || !group.notBegun().isEmpty()) {
-                ids.add(id);
-            }
-        });
-        return here.cluster()
-                .forEach(
-                        ids,
-                        id -> here.read(mirror, id)
-                                .thenCompose(ours ->
-                                        copy(here, id, now.groups().byId().get(id), ours))
-                                .exceptionally(failure -> {
-                                    failed(id, BrokerException.of(failure));
-                                    return null;
-                                }));
+        SortedMap<String, Source.Group> groups = new TreeMap<>(now.groups().byId());
+        groups.entrySet()
+                .removeIf(one -> !expected.contains(one.getKey())
+                        && one.getValue().offsets().isEmpty()
+                        && one.getValue().notBegun().isEmpty());
+        Function<String, CompletableFuture<?>> copyOne = id -> here.read(mirror, id)
+                .thenCompose(ours -> copy(here, id, groups.get(id), ours))
+                .exceptionally(failure -> {
+                    failed(id, BrokerException.of(failure));
+                    return null;
+                });
+        return here.cluster().forEach(List.copyOf(groups.keySet()), copyOne);
     }
 
     private void note(String id, CopiedGroup.State state) {

@@ -50,24 +50,22 @@ final class Round {
                     sourceTopics = List.copyOf(theirs.topics().keySet());
                     return parts.topics()
                             .copy(mirror, source, configured, theirs, problems)
-                            .thenCompose(copied -> {
-                                // Read the topics first, so that no report is about an earlier topic of the same name.
-                                cluster.image()
-                                        .topicsOf(mirror.name())
-                                        .forEach(topic -> topics.put(topic.name(), topic));
-                                return reports.get();
-                            })
-                            .thenCompose(all -> {
-                                logs = all.logs();
-                                return cluster.forEach(
-                                        List.copyOf(topics.values()),
-                                        topic -> examine(topic, theirs.topics().get(topic.name())));
-                            })
-                            .thenCompose(examined -> mirror.schemasFrom().isEmpty()
-                                    ? SourceCheck.noteUncopiedSchemas(cluster, source, theirs, problems)
-                                    : CompletableFuture.completedFuture(null))
+                            .thenCompose(copied -> examineTopics(theirs, reports))
+                            .thenCompose(examined -> SourceCheck.noteUncopiedSchemas(
+                                    cluster, source, theirs, mirror.schemasFrom(), problems))
                             .thenCompose(noted -> copyGroups(configured));
                 }));
+    }
+
+    private CompletableFuture<Void> examineTopics(Source.Cluster theirs, Supplier<CompletableFuture<Reports>> reports) {
+        // Read the topics first, so that no report is about an earlier topic of the same name.
+        cluster.image().topicsOf(mirror.name()).forEach(topic -> topics.put(topic.name(), topic));
+        return reports.get().thenCompose(all -> {
+            logs = all.logs();
+            return cluster.forEach(
+                    List.copyOf(topics.values()),
+                    topic -> examine(topic, theirs.topics().get(topic.name())));
+        });
     }
 
     /** @param original null if the source does not list it */

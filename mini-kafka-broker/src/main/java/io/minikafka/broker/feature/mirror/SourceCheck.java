@@ -77,12 +77,12 @@ record SourceCheck(String clusterId, List<String> topics, List<String> skipped, 
      * records to other schemas.
      */
     static CompletableFuture<Void> noteUncopiedSchemas(
-            TargetCluster cluster, Source source, Source.Cluster theirs, SyncProblems problems) {
+            TargetCluster cluster, Source source, Source.Cluster theirs, String schemasFrom, SyncProblems problems) {
         Source.Topic registry = theirs.topics().get(TopicNames.SCHEMAS);
         boolean isCopied = cluster.image().mirrors().values().stream()
                 .anyMatch(other -> other.sourceClusterId().equals(theirs.id())
                         && !other.schemasFrom().isEmpty());
-        if (registry == null || !registry.internal() || isCopied) {
+        if (registry == null || !registry.internal() || !schemasFrom.isEmpty() || isCopied) {
             return CompletableFuture.completedFuture(null);
         }
         TopicPartition partition = new TopicPartition(TopicNames.SCHEMAS, 0);
@@ -135,9 +135,7 @@ record SourceCheck(String clusterId, List<String> topics, List<String> skipped, 
                                 source,
                                 copied.stream().map(theirs.topics()::get).toList()),
                         checkHidden(source, mirror, matching, copied, problems),
-                        mirror.schemasFrom.isEmpty()
-                                ? noteUncopiedSchemas(parts.cluster(), source, theirs, problems)
-                                : CompletableFuture.completedFuture(null),
+                        noteUncopiedSchemas(parts.cluster(), source, theirs, mirror.schemasFrom, problems),
                         mirror.acls ? source.acls() : CompletableFuture.completedFuture(null)))
                 .thenApply(tried -> new SourceCheck(
                         theirs.id(),

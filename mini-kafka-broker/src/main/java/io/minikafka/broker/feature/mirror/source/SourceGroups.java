@@ -165,7 +165,6 @@ final class SourceGroups {
         private final Map<String, Draft> drafts = new HashMap<>();
         private final Queue<String> forCommits = new ArrayDeque<>();
         private final Queue<String> forStarts = new ArrayDeque<>();
-        private final CompletableFuture<Void> done = new CompletableFuture<>();
 
         Reading(SourceLink link) {
             this.link = link;
@@ -186,35 +185,30 @@ final class SourceGroups {
         }
 
         CompletableFuture<Void> run() {
-            next();
-            return done.thenRun(() -> drafts.values().stream()
-                    .filter(one -> one.unanswered == 0)
-                    .forEach(one -> groups.put(
-                            one.id,
-                            new Group(
-                                    one.type,
-                                    one.hasMembers,
-                                    one.offsets,
-                                    one.lags,
-                                    one.lagsIncludeDeleted,
-                                    one.notBegun,
-                                    one.readsOtherTopics,
-                                    one.isComplete))));
+            return readRest()
+                    .thenRun(() -> drafts.values().stream()
+                            .filter(one -> one.unanswered == 0)
+                            .forEach(one -> groups.put(
+                                    one.id,
+                                    new Group(
+                                            one.type,
+                                            one.hasMembers,
+                                            one.offsets,
+                                            one.lags,
+                                            one.lagsIncludeDeleted,
+                                            one.notBegun,
+                                            one.readsOtherTopics,
+                                            one.isComplete))));
         }
 
-        private void next() {
+        private CompletableFuture<Void> readRest() {
             if (forCommits.isEmpty() && forStarts.isEmpty()) {
-                done.complete(null);
-                return;
+                return CompletableFuture.completedFuture(null);
             }
-            (forCommits.isEmpty()
-                            ? link.offers(READ_SHARE_GROUP_STATE_SUMMARY, 0).thenCompose(this::readStarts)
-                            : readCommits())
-                    .thenRun(this::next)
-                    .exceptionally(failure -> {
-                        done.completeExceptionally(failure);
-                        return null;
-                    });
+            CompletableFuture<Void> next = forCommits.isEmpty()
+                    ? link.offers(READ_SHARE_GROUP_STATE_SUMMARY, 0).thenCompose(this::readStarts)
+                    : readCommits();
+            return next.thenCompose(done -> readRest());
         }
 
         private CompletableFuture<Void> readCommits() {

@@ -208,8 +208,7 @@ final class SourceLink {
                     UUID.randomUUID().toString());
             return token(who, scram.first())
                     .thenCompose(challenge -> token(who, scram.prove(challenge)))
-                    .thenAccept(scram::check)
-                    .thenApply(done -> null);
+                    .thenAccept(scram::check);
         });
     }
 
