@@ -1,8 +1,8 @@
 # shellcheck shell=sh
 # The options of Java that the image needs. The launcher and the image's other scripts source this file.
 
-# The root file system may be read-only. Without the second option, Java prints warnings about some libraries.
-image_options='-Djava.io.tmpdir=/var/tmp -Dsun.misc.unsafe.memory.access=allow'
+# The root file system may be read-only.
+image_options='-Djava.io.tmpdir=/var/tmp'
 
 # Prints the options of a command. It saves logins and contexts in /var/tmp unless its user has a usable home.
 command_options() (

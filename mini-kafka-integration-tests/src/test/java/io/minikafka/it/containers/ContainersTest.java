@@ -87,6 +87,18 @@ final class ContainersTest {
                 .contains("io.minikafka.cli.Main source: shared objects file");
     }
 
+    /** A property that allows {@code sun.misc.Unsafe} would make Netty run other buffer code than it does in the tests. */
+    @Test
+    @Tag("java-only")
+    void nettyRunsAsItDoesOutsideTheImage() throws Exception {
+        for (String program : List.of("container-start.sh", "mini-kafka")) {
+            assertThat(ended("env", "MINI_KAFKA_OPTS=-XshowSettings:properties", program, "--version")
+                            .output())
+                    .contains("java.io.tmpdir = /var/tmp")
+                    .doesNotContainIgnoringCase("unsafe");
+        }
+    }
+
     @Test
     @Tag("java-only")
     void theHeapOfALargeContainerIsHalfOfItsMemory() throws Exception {
