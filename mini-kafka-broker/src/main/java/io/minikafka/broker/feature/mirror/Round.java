@@ -16,7 +16,10 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** One sync with a source, which brings topics, their configs and the groups up to date. On the mirror thread. */
+/**
+ * One sync with a source, which brings topics, their configs and the groups up to date. On the mirror thread: its steps run side by side
+ * and share state with the copier, so sequential code on virtual threads needs hand-offs, and is longer than these futures.
+ */
 final class Round {
     final SyncProblems problems = new SyncProblems();
     /** The partitions that are being copied. */
