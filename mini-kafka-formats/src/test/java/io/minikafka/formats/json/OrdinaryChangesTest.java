@@ -47,7 +47,7 @@ final class OrdinaryChangesTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aSchemaOf630KilobytesGetsAnotherProperty() {
         String closed = "{'type':'object','additionalProperties':false,'properties':{%s}}";
         IntFunction<String> property = i -> "'p" + i + "':{'type':'string'}";

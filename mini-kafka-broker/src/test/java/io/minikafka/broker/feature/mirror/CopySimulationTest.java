@@ -33,6 +33,7 @@ final class CopySimulationTest {
     }
 
     @ParameterizedTest
+    @Tag("mutant")
     @CsvSource({
         "TRUSTS_A_NEW_LEADER, ONE_PAST",
         "TRUSTS_A_NEW_CONNECTION, ONE_PAST",

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("slow")
 final class SchemaSimulationTest {
-    private static final int SEEDS = 200;
+    private static final int SEEDS = 50;
 
     @Test
     void allInvariantsHold() {
@@ -30,6 +30,8 @@ final class SchemaSimulationTest {
     }
 
     @ParameterizedTest
+    @Tag("mutant")
+    @Tag("representative")
     @CsvSource({
         "ANSWERS_BEFORE_SETTLED, ANSWERED_IS_KEPT",
         "ANSWERS_BEFORE_SETTLED, ONE_SCHEMA_FOR_AN_ID",

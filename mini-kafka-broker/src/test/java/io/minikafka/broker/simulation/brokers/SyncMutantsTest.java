@@ -26,17 +26,6 @@ final class SyncMutantsTest {
 
     @Test
     void theSimulationFindsEachFsyncThatIsLeftOut(@TempDir Path folder) throws IOException, InterruptedException {
-        assertEachIsFound(folder, SITES);
-    }
-
-    /** By default, the response to a write waits for this one. */
-    @Test
-    @Tag("representative")
-    void theSimulationFindsAJournalWithoutFsync(@TempDir Path folder) throws IOException, InterruptedException {
-        assertEachIsFound(folder, "JournalWriter.*\\.journal");
-    }
-
-    private static void assertEachIsFound(Path folder, String sites) throws IOException, InterruptedException {
         SimulationJvm jvm = new SimulationJvm(folder, "power-cut,blackout", System.getProperty("java.class.path"));
         Set<String> found = new TreeSet<>();
         Set<String> missed = new TreeSet<>();
@@ -44,7 +33,7 @@ final class SyncMutantsTest {
         for (int round = 0; round == 0 || (round < SEEDS && !missed.isEmpty()); round++) {
             long seed = Setup.SINGLE.seed(round);
             String others = found.stream().map(Pattern::quote).collect(Collectors.joining("|", "(?!(?:", ")$)"));
-            Map<String, String> failures = jvm.runWithoutEachSync(seed, others + "(?:" + sites + ")");
+            Map<String, String> failures = jvm.runWithoutEachSync(seed, others + "(?:" + SITES + ")");
             failures.forEach((site, failure) -> {
                 System.out.println(
                         "seed " + seed + " without " + site + ": " + (failure.isEmpty() ? "passes" : failure));
@@ -54,6 +43,6 @@ final class SyncMutantsTest {
         }
 
         assertThat(missed).as("the fsyncs that can be left out unnoticed").isEmpty();
-        assertThat(found).as("the fsyncs that match %s", sites).isNotEmpty();
+        assertThat(found).as("the fsyncs that match %s", SITES).isNotEmpty();
     }
 }

@@ -22,7 +22,7 @@ final class LongHistoryTest {
     private record Costs(long roundOfStranger, long thousandRounds, long sweep, long save) {}
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void thirtyDaysOfHistoryCostNoMoreRequestsThanOne() throws IOException {
         assertThat(costsOf(30)).isEqualTo(costsOf(1));
     }
