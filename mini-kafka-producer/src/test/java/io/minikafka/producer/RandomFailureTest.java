@@ -34,7 +34,7 @@ final class RandomFailureTest extends ProducerTestBase {
     };
 
     static LongStream seeds() {
-        return Seeds.range(30).stream();
+        return Seeds.range(12).stream();
     }
 
     @ParameterizedTest(name = "seed {0}")

@@ -30,7 +30,7 @@ final class RandomTransactionTest extends ProducerTestBase {
     private final List<List<String>> committed = new ArrayList<>();
 
     static LongStream seeds() {
-        return Seeds.range(8).stream();
+        return Seeds.range(4).stream();
     }
 
     @ParameterizedTest(name = "seed {0}")

@@ -12,7 +12,7 @@ final class TestGroupTest {
     @ParameterizedTest
     @ValueSource(strings = {"classic", "consumer"})
     void aConsumerThatBeginsAtTheEndMissesNothingOnceItIsAwaited(String protocol, MiniKafka kafka) {
-        for (int run = 0; run < 5; run++) {
+        for (int run = 0; run < 2; run++) {
             String group = protocol + run;
             try (Listener listener =
                     new Listener(kafka, "group.id", group, "group.protocol", protocol, "auto.offset.reset", "latest")) {

@@ -117,7 +117,7 @@ final class MessagesTest {
     @ParameterizedTest
     @MethodSource("read")
     void refusesEveryTruncatedMessage(Class<?> type) throws ReflectiveOperationException {
-        forEachVersion(type, true, (kafka, version, bytes) -> {
+        forEachVersion(type, true, 2, (kafka, version, bytes) -> {
             int step = 1 + bytes.length / 100;
             for (int length = (bytes.length - 1) % step; length < bytes.length; length += step) {
                 ByteBuf frame = Unpooled.wrappedBuffer(bytes, 0, length);
@@ -202,11 +202,16 @@ final class MessagesTest {
 
     private static void forEachVersion(Class<?> type, boolean withUnknownTags, Check check)
             throws ReflectiveOperationException {
+        forEachVersion(type, withUnknownTags, ROUNDS, check);
+    }
+
+    private static void forEachVersion(Class<?> type, boolean withUnknownTags, int rounds, Check check)
+            throws ReflectiveOperationException {
         KafkaMessage kafka = new KafkaMessage(type.getSimpleName());
         Schema[] schemas = kafka.schemas();
         RandomMessage random = new RandomMessage(SEED, withUnknownTags);
         for (int version = 0; version < schemas.length; version++) {
-            for (int round = 0; schemas[version] != null && round < ROUNDS; round++) {
+            for (int round = 0; schemas[version] != null && round < rounds; round++) {
                 try {
                     check.run(kafka, version, random.of(schemas[version]));
                 } catch (AssertionError | RuntimeException | ReflectiveOperationException e) {

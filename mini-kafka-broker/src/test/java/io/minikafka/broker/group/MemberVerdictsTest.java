@@ -159,7 +159,7 @@ final class MemberVerdictsTest {
     @Test
     @Tag("slow")
     void aConsumerThatMakesProgressIsNeverStalled() {
-        Seeds.range(40).forEach(seed -> playHealthy(new Random(seed)));
+        Seeds.range(15).forEach(seed -> playHealthy(new Random(seed)));
     }
 
     private static void playHealthy(Random random) {

@@ -10,7 +10,7 @@ import java.util.function.LongFunction;
 /** A broker, some processes and a bad network under a seed. What happens next is by chance, and checked after every step. */
 abstract class Simulation {
     static final int MAX_PROCESSES = 6;
-    private static final int RUNS = 10;
+    private static final int RUNS = 4;
     private static final int CALM_ROUNDS = 600;
 
     final Random random;

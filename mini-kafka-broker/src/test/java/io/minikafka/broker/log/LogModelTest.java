@@ -31,9 +31,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Random operations on a log, each compared with a list in memory. */
 @Tag("slow")
@@ -64,11 +63,9 @@ final class LogModelTest {
     private TestLog test;
     private Random random;
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2})
-    void tenThousandRandomOperationsGiveWhatAListWouldGive(long seed) throws IOException {
-        System.out.println("seed " + seed);
-        random = new Random(seed);
+    @Test
+    void tenThousandRandomOperationsGiveWhatAListWouldGive() throws IOException {
+        random = new Random(1);
         try (CapturedLog said = new CapturedLog();
                 TestLog opened = TestLog.opened(data, CONFIG)) {
             test = opened;

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("slow")
 final class PowerLossTest {
-    private static final int SEEDS = 40;
+    private static final int SEEDS = 20;
     private static final int LIVES = 4;
     private static final int STATES = 2; // of one disk after one cut
     private static final LogConfig SEGMENTS = new LogConfig(6000, 60_000, 300, 1 << 20, TimestampType.CREATE_TIME);

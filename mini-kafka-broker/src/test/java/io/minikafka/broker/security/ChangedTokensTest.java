@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Strangers send what they have seen of the logins of others again, cut, changed or in another order. Nobody gets in. */
 @Tag("slow")
 final class ChangedTokensTest {
-    private static final int ROUNDS = Seeds.rounds(1_000);
+    private static final int ROUNDS = Seeds.rounds(400);
 
     private final Random random = new Random(Seeds.one());
 

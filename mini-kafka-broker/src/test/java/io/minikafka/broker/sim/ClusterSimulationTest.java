@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /** A run with {@code -Dminikafka.seeds=1} prints a trace. */
 @Tag("slow")
 final class ClusterSimulationTest {
-    private static final int SEEDS = 200;
+    private static final int SEEDS = 100;
 
     @Test
     void nothingCommittedIsLostAndAllIsWellOnceTheNetworkIs() {

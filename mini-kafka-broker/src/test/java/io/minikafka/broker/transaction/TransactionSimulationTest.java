@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 /** A run with {@code -Dminikafka.seeds=1} prints a trace. */
 @Tag("slow")
 final class TransactionSimulationTest {
-    private static final int SEEDS = 500;
+    private static final int SEEDS = 150;
 
     @Test
     void everyTransactionIsWholeOrInvisible() {

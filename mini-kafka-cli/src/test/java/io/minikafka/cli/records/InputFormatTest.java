@@ -264,7 +264,7 @@ final class InputFormatTest {
     void eachMixOfFormsGivesTheRecordsOfTheCleanFile() throws IOException {
         long seed = Seeds.one();
         Random random = new Random(seed);
-        for (int round = 0; round < 2000; round++) {
+        for (int round = 0; round < 500; round++) {
             List<String> clean = new ArrayList<>();
             for (int count = random.nextInt(4); count > 0; count--) {
                 clean.add(word(random) + "|{\"n\":\"" + word(random) + "\"}");

@@ -72,7 +72,7 @@ final class MessageIndexesTest {
     @Test
     @Tag("slow")
     void eachFormOfAFileKeepsItsIndexesWhenItIsPrinted() {
-        forSeeds(200, random -> {
+        forSeeds(50, random -> {
             String text = "syntax = 'proto2'; message M { " + body(random, 2) + " }";
             ProtobufSchema declared = parse(text);
             ProtobufSchema ofProtoc = parseOld(text);

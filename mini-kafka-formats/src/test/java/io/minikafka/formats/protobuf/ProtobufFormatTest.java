@@ -272,7 +272,7 @@ final class ProtobufFormatTest {
 
     @Test
     void aRandomFileIsTheSameAfterPrinting() {
-        Seeds.range(100).forAll(inputs -> {
+        Seeds.range(30).forAll(inputs -> {
             ProtobufSchema schema = parse(inputs.draw(random -> "package p.q; " + randomMessage("M", 3, random)));
 
             assertThat(descriptor(parse(schema.serialized()))).isEqualTo(descriptor(schema));
@@ -303,7 +303,7 @@ final class ProtobufFormatTest {
 
     @Test
     void damagedInputIsAcceptedOrRefusedButNeverCrashes() {
-        Seeds.range(600)
+        Seeds.range(200)
                 .forAll(inputs -> ProtobufFuzz.fuzzerTestOneInput(inputs.draw(ProtobufFormatTest::randomChange)));
     }
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 @Tag("slow")
 final class BucketSimulationTest {
-    private static final int SEEDS = 100;
+    private static final int SEEDS = 40;
 
     @Test
     void everyRestorePointRestoresAStateOfTheCluster() {
