@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Leaves out the fsyncs of one {@link SyncSite} of the logs at a time. A {@link PowerCutRun} must reveal that, or there is a reason why none can. */
 @Tag("mutant")
@@ -105,6 +106,14 @@ final class LogSyncMutantsTest {
             }
         }
         throw new AssertionError(site + " can be left out unnoticed in " + event);
+    }
+
+    /** By default, the response to a write waits for one of these. */
+    @ParameterizedTest
+    @Tag("representative")
+    @ValueSource(strings = {"JournalWriter.write:*.journal", "SegmentSync.force:*.log"})
+    void aPowerCutRevealsAResponseWithoutItsFsync(String site) {
+        aPowerCutRevealsTheMissingFsync(site);
     }
 
     @Test

@@ -30,8 +30,6 @@ final class SchemaSimulationTest {
     }
 
     @ParameterizedTest
-    @Tag("mutant")
-    @Tag("representative")
     @CsvSource({
         "ANSWERS_BEFORE_SETTLED, ANSWERED_IS_KEPT",
         "ANSWERS_BEFORE_SETTLED, ONE_SCHEMA_FOR_AN_ID",
