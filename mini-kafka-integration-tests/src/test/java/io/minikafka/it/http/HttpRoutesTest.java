@@ -7,6 +7,7 @@ import io.minikafka.doubles.RawHttp;
 import io.minikafka.doubles.RawHttp.Response;
 import io.minikafka.it.HttpTestBase;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -103,9 +104,10 @@ final class HttpRoutesTest extends HttpTestBase {
         assertThat(http.get("/health/live").status()).isEqualTo(200); // no byte of a body was in between
     }
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
+    @Test
+    void nothingElseIsServed() throws IOException {
+        startAndConnect();
+        for (String path : List.of(
                 "/../console/index.html",
                 "/%2e%2e/console/index.html",
                 "/..%2fconsole%2findex.html",
@@ -121,16 +123,13 @@ final class HttpRoutesTest extends HttpTestBase {
                 "/topics/orders/other",
                 "/topics//stream",
                 "/metrics/",
-                "/nothing.html",
-            })
-    void nothingElseIsServed(String path) throws IOException {
-        startAndConnect();
+                "/nothing.html")) {
+            Response answer = http.get(path);
 
-        Response answer = http.get(path);
-
-        assertThat(answer.status()).isEqualTo(404);
-        assertThat(answer.message()).isNotEmpty();
-        assertThat(http.get("/health/live").status()).isEqualTo(200);
+            assertThat(answer.status()).as(path).isEqualTo(404);
+            assertThat(answer.message()).as(path).isNotEmpty();
+            assertThat(http.get("/health/live").status()).isEqualTo(200);
+        }
     }
 
     @ParameterizedTest

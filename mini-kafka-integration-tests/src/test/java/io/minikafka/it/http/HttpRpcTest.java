@@ -17,8 +17,6 @@ import java.net.http.HttpResponse;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** {@code POST /rpc}: the protocol's methods for whoever has an HTTP client. */
 @Tag("quick")
@@ -46,16 +44,21 @@ final class HttpRpcTest extends HttpTestBase {
         assertThat(values(fetchJson(connect(), "orders", 0, 0))).containsExactly("tea", "coffee");
     }
 
-    @ParameterizedTest
-    @EnumSource(ApiMethod.class)
+    @Test
     @Tag("slow")
-    void eachMethodIsServedAsOverTcp(ApiMethod method) throws IOException {
-        JsonNode overTcp = connect().call(method.wireName(), "{}").envelope();
+    void eachMethodIsServedAsOverTcp() throws IOException {
+        for (ApiMethod method : ApiMethod.values()) {
+            String name = method.wireName();
+            try (RawClient tcp = new RawClient(broker().address());
+                    RawHttp web = new RawHttp(broker().address())) {
+                JsonNode overTcp = tcp.call(name, "{}").envelope();
 
-        JsonNode overHttp = http.rpc(method.wireName(), "{}");
+                JsonNode overHttp = web.rpc(name, "{}");
 
-        assertThat(overHttp.has("result")).isEqualTo(overTcp.has("result"));
-        assertThat(overHttp.at("/error/code")).isEqualTo(overTcp.at("/error/code"));
+                assertThat(overHttp.has("result")).as(name).isEqualTo(overTcp.has("result"));
+                assertThat(overHttp.at("/error/code")).as(name).isEqualTo(overTcp.at("/error/code"));
+            }
+        }
     }
 
     @Test

@@ -1,10 +1,13 @@
 package io.minikafka.it.rpc;
 
+import static io.minikafka.it.BrokerTestBase.assertServes;
+import static io.minikafka.it.BrokerTestBase.latestOffset;
+import static io.minikafka.it.BrokerTestBase.utf8;
+import static io.minikafka.it.BrokerTestBase.values;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.doubles.RawClient;
 import io.minikafka.doubles.RawClient.Answer;
-import io.minikafka.it.BrokerTestBase;
 import io.minikafka.it.TestBatches;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -13,7 +16,6 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,19 +23,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Frames that arrive in pieces, and bytes that break the protocol. */
-final class FramesOnTheWireTest extends BrokerTestBase {
-    private static final int MAX_FRAME = 10_000_000;
+final class FramesOnTheWireTest extends OneBrokerTestBase {
     private static final String PRODUCE = """
             {"jsonrpc":"2.0","id":7,"method":"produce","params":{"partitions":[{"topic":"orders","partition":0,"size":%d}]}}""";
-
-    private RawClient client;
-
-    @BeforeEach
-    void brokerWithATopic() throws IOException {
-        start("socket.request.max.bytes=" + MAX_FRAME);
-        client = connect();
-        createTopic(client, "orders", 1);
-    }
 
     private static byte[] produceFrame() {
         return produceFrame(7);
@@ -47,14 +39,15 @@ final class FramesOnTheWireTest extends BrokerTestBase {
     @Test
     void aFrameSplitAtAnyByteIsReadLikeAWholeOne() throws IOException {
         byte[] frame = produceFrame();
-        RawClient other = connect();
 
-        for (int split = 1; split < frame.length; split++) {
-            client.write(Arrays.copyOf(frame, split));
-            assertServes(other); // on the same event loop, so the first part has been read by now
-            client.write(Arrays.copyOfRange(frame, split, frame.length));
-            assertThat(client.read().result().at("/partitions/0/baseOffset").asInt())
-                    .isEqualTo(split - 1);
+        try (RawClient other = connect()) {
+            for (int split = 1; split < frame.length; split++) {
+                client.write(Arrays.copyOf(frame, split));
+                assertServes(other); // on the same event loop, so the first part has been read by now
+                client.write(Arrays.copyOfRange(frame, split, frame.length));
+                assertThat(client.read().result().at("/partitions/0/baseOffset").asInt())
+                        .isEqualTo(split - 1);
+            }
         }
     }
 
@@ -86,7 +79,7 @@ final class FramesOnTheWireTest extends BrokerTestBase {
         byte[] frame = produceFrame();
 
         for (int length = 0; length < frame.length; length++) {
-            try (RawClient broken = new RawClient(broker().address())) {
+            try (RawClient broken = connect()) {
                 broken.write(Arrays.copyOf(frame, length));
                 if (length % 2 == 0) {
                     broken.socket.setSoLinger(true, 0); // a reset instead of an end

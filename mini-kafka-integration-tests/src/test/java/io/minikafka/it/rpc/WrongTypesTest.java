@@ -1,5 +1,6 @@
 package io.minikafka.it.rpc;
 
+import static io.minikafka.it.BrokerTestBase.assertServes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -7,18 +8,16 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minikafka.doubles.RawClient;
 import io.minikafka.doubles.RawClient.Answer;
-import io.minikafka.it.BrokerTestBase;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each field of each method in turn gets values that it cannot have. */
-final class WrongTypesTest extends BrokerTestBase {
+final class WrongTypesTest extends OneBrokerTestBase {
     private static final Set<String> INT64 = Set.of("offset", "timestamp", "producerId", "openForMs");
     /** Methods that fail also with valid params, until there is a coordinator of transactions. */
     private static final Set<String> TRANSACTIONS = Set.of(
@@ -32,15 +31,7 @@ final class WrongTypesTest extends BrokerTestBase {
 
     private static final Set<String> BYTES = Set.of("key", "value");
 
-    private RawClient client;
     private int requests;
-
-    @BeforeEach
-    void brokerWithATopic() throws IOException {
-        start();
-        client = connect();
-        createTopic(client, "orders", 1);
-    }
 
     @ParameterizedTest
     @CsvSource(

@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -28,9 +29,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Logins over HTTP: of scripts, with a header, and of browsers, with a cookie. */
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
@@ -152,9 +150,9 @@ final class HttpLoginTest {
         assertThat(refused.message()).contains("Authorization", "curl -u USER", "token");
     }
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
+    @Test
+    void whatProvesNothingIsRefusedAndTheNextRequestServed() throws IOException {
+        for (String header : List.of(
                 "Authorization: Basic",
                 "Authorization: Basic !",
                 "Authorization: Basic YWRtaW4=",
@@ -162,23 +160,32 @@ final class HttpLoginTest {
                 "Authorization: Bearer mk_wrong",
                 "Authorization: Basic YWRtaW46d3Jvbmc=",
                 "Cookie: a=b",
-                "Cookie: mini-kafka=YWRtaW4.1.99999999999999.abc",
-            })
-    void whatProvesNothingIsRefusedAndTheNextRequestServed(String header) throws IOException {
-        assertThat(http.get("/metrics", header).status()).isEqualTo(401);
+                "Cookie: mini-kafka=YWRtaW4.1.99999999999999.abc")) {
+            assertThat(http.get("/metrics", header).status()).as(header).isEqualTo(401);
 
-        assertThat(http.get("/health/live").status()).isEqualTo(200);
-        assertThat(http.get("/metrics", ADMIN).status()).isEqualTo(200);
-        assertThat(rpc(header, "listGroups", "{}").status()).isEqualTo(401);
+            assertThat(http.get("/health/live").status()).as(header).isEqualTo(200);
+            assertThat(http.get("/metrics", ADMIN).status()).as(header).isEqualTo(200);
+            assertThat(rpc(header, "listGroups", "{}").status()).as(header).isEqualTo(401);
+
+            http.close(); // the refusal of a body ends the connection
+            http = new RawHttp(broker.address());
+        }
     }
 
-    @ParameterizedTest
-    @CsvSource({"/health/live, 200", "/login, 200", "/console.css, 200", "/, 303", "/metrics, 303"})
-    void pagesLeadToTheLogin(String path, int status) throws IOException {
+    @Test
+    void pagesLeadToTheLogin() throws IOException {
+        assertPage("/health/live", 200, "");
+        assertPage("/login", 200, "");
+        assertPage("/console.css", 200, "");
+        assertPage("/", 303, "login");
+        assertPage("/metrics", 303, "login");
+    }
+
+    private void assertPage(String path, int status, String location) throws IOException {
         Response page = http.get(path, "Accept: text/html,*/*");
 
-        assertThat(page.status()).isEqualTo(status);
-        assertThat(page.header("Location")).isEqualTo(status == 303 ? "login" : "");
+        assertThat(page.status()).as(path).isEqualTo(status);
+        assertThat(page.header("Location")).as(path).isEqualTo(location);
     }
 
     @Test

@@ -34,6 +34,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -48,6 +49,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -55,6 +57,7 @@ import javax.net.ssl.SSLSocket;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,12 +68,32 @@ import org.slf4j.LoggerFactory;
 final class TlsTest {
     private static final int RECORD_BYTES = 100_000; // a fetch needs many pieces
 
+    /** The data of a broker that has made its key, which takes a process of keytool. */
+    @TempDir
+    static Path original;
+
     @TempDir
     Path folder;
 
     private Broker broker;
 
+    @BeforeAll
+    static void makeKey() throws IOException {
+        TestBroker.start(original, "tls=auto").close();
+    }
+
     private void start(String... settings) throws IOException {
+        TestBroker.start(folder.resolve("data")).close(); // a broker refuses a folder that has only a key
+        Path tls = Files.createDirectories(certificate().getParent());
+        try (Stream<Path> files = Files.list(original.resolve("tls"))) {
+            for (Path file : files.toList()) {
+                Files.copy(file, tls.resolve(file.getFileName()), StandardCopyOption.COPY_ATTRIBUTES);
+            }
+        }
+        startWithOwnKey(settings);
+    }
+
+    private void startWithOwnKey(String... settings) throws IOException {
         List<String> all = new ArrayList<>(List.of("tls=auto", "num.network.threads=1"));
         all.addAll(List.of(settings));
         broker = TestBroker.start(
@@ -332,14 +355,14 @@ final class TlsTest {
 
     @Test
     void theKeyIsForItsOwnerAloneAndStaysTheSame() throws IOException {
-        start();
+        startWithOwnKey();
         byte[] first = Files.readAllBytes(certificate());
         assertThat(PosixFilePermissions.toString(
                         Files.getPosixFilePermissions(certificate().resolveSibling("broker.key"))))
                 .isEqualTo("rw-------");
         broker.close();
 
-        start();
+        startWithOwnKey();
 
         assertThat(Files.readAllBytes(certificate())).isEqualTo(first);
     }
