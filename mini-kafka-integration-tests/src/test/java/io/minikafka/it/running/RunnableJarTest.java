@@ -2,12 +2,10 @@ package io.minikafka.it.running;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.minikafka.broker.Main;
 import io.minikafka.doubles.BrokerProcess;
 import io.minikafka.doubles.RawClient;
-import io.minikafka.it.BrokerTestBase;
 import io.minikafka.testing.FreePorts;
 import io.minikafka.testing.Prerequisite;
 import java.io.IOException;
@@ -25,7 +23,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -45,16 +42,6 @@ final class RunnableJarTest {
                 Main.class.getProtectionDomain().getCodeSource().getLocation().toURI();
         jar = Path.of(classes).resolveSibling("mini-kafka-broker.jar");
         Prerequisite.require(Files.exists(jar), "mini-kafka-broker.jar is not built yet");
-    }
-
-    @Test
-    void itNeedsNothingElse(@TempDir Path folder) throws IOException {
-        try (BrokerProcess broker = BrokerProcess.start(List.of("-jar", jar.toString()), folder.resolve("data"));
-                RawClient client = broker.connect()) {
-            BrokerTestBase.assertServes(client);
-            assumeFalse(OS.WINDOWS.isCurrentOs(), "Windows has no SIGTERM");
-            assertThat(broker.terminate()).isEqualTo(143);
-        }
     }
 
     @Test

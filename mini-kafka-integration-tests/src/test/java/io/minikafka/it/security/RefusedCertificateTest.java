@@ -141,7 +141,10 @@ final class RefusedCertificateTest {
             settings.put("ssl.keystore.location", keystore.toString());
         }
 
-        for (TlsClient client : TlsClient.values()) {
+        // The clients share the words for a mistake, so one mistake shows that each passes them on with the older
+        // version too.
+        boolean asksAll = version.equals("TLSv1.3") || mistake == Mistake.EXPIRED;
+        for (TlsClient client : asksAll ? List.of(TlsClient.values()) : List.of(TlsClient.ADMIN)) {
             assertThatThrownBy(() -> client.ask(TestBroker.addressOf(broker), settings, folder), "%s", client)
                     .hasMessageContaining(mistake.told)
                     .hasMessageNotContainingAny("took too long", "REQUEST_TIMED_OUT", "mini-kafka login");

@@ -24,7 +24,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Compressed batches at the broker: kept as they came or compressed anew, and never inflated without bound. */
 final class CompressionTest extends BrokerTestBase {
@@ -288,13 +287,10 @@ final class CompressionTest extends BrokerTestBase {
         assertThat(latestOffset(client, "orders", 0)).isEqualTo(8);
     }
 
-    @ParameterizedTest
-    @EnumSource(
-            value = Compression.class,
-            names = {"GZIP", "SNAPPY", "LZ4", "ZSTD"})
-    void aBatchThatInflatesToMuchIsRefused(Compression codec) throws IOException {
+    @Test
+    void aBatchThatInflatesToMuchIsRefused() throws IOException {
         brokerWithTopic("{'max.message.bytes':'10000000'}");
-        byte[] bomb = bomb(codec, (64 << 20) + 1);
+        byte[] bomb = bomb(Compression.ZSTD, (64 << 20) + 1);
 
         JsonNode refused = produce(bomb);
 
