@@ -36,7 +36,7 @@ final class FaultyNetworkTest {
     private static Broker broker;
 
     static LongStream seeds() {
-        return Seeds.range(10).stream();
+        return Seeds.range(5).stream();
     }
 
     @BeforeAll

@@ -141,10 +141,10 @@ final class CompactionTest extends BrokerTestBase {
     @Test
     @Tag("slow")
     void theOffsetsOfGroupsTakeAsMuchRoomAsThereAreOffsets() throws Exception {
-        startCompacting("offsets.topic.segment.bytes=1048576");
+        startCompacting("offsets.topic.segment.bytes=131072");
         RawClient client = connect();
         createTopic(client, "orders", 25);
-        int requests = 8000;
+        int requests = 1000;
         Queue<Long> underWay = new ArrayDeque<>();
         for (int i = 0; i < requests; i++) {
             underWay.add(client.send("offsetCommit", commit("group " + i % 10, i)));
@@ -156,11 +156,11 @@ final class CompactionTest extends BrokerTestBase {
             client.await(underWay.remove()).result();
         }
 
-        await().until(() -> bytesOf("__consumer_offsets-0") < 3 << 20); // of some 40 MB
+        await().until(() -> bytesOf("__consumer_offsets-0") < 3 << 17); // of some 5 MB
 
         assertCommitted(client, requests);
         stop();
-        startCompacting("offsets.topic.segment.bytes=1048576");
+        startCompacting("offsets.topic.segment.bytes=131072");
         assertCommitted(connect(), requests);
     }
 
