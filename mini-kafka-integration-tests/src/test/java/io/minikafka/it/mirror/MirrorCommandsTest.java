@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The {@code mirror} commands, with another broker as the source. */
@@ -65,6 +66,7 @@ final class MirrorCommandsTest extends CliTestBase {
     }
 
     @Test
+    @Tag("long")
     void deadLettersAreSettledHereOnlyAfterThePromotion() {
         ok(run("queues", "create", "mailers", "mails", "--bootstrap-server", at(source)));
         produce(

@@ -34,6 +34,7 @@ import java.util.zip.CRC32C;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How a user checks a move before the promotion: {@code mirror verify}, the offsets in {@code describe}, and dry runs. */
@@ -211,6 +212,7 @@ final class MirrorVerifyTest extends CliTestBase {
     }
 
     @Test
+    @Tag("long")
     void aStepEndsAfter64MiBDecompressedAndTheNextGoesOn() throws Exception {
         ok(at(source, "topics", "create", "packed", "-p", "1", "--config", "cleanup.policy=compact"));
         try (MiniKafkaProducer<String, String> producer =

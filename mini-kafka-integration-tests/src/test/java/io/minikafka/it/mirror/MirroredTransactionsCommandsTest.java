@@ -12,9 +12,11 @@ import io.minikafka.producer.ProducerRecord;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the commands say of a transaction that is open at the source of a mirror. */
+@Tag("long")
 final class MirroredTransactionsCommandsTest extends CliTestBase {
     @Test
     void nobodyIsAdvisedToAbortIt() throws IOException {

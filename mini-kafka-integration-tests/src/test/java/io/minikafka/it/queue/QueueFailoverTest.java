@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -103,6 +104,7 @@ final class QueueFailoverTest {
     }
 
     @Test
+    @Tag("long")
     void aResetSkipsNoNewRecordAfterAnUncleanElection() throws IOException {
         try (TestQueue lossy = cluster.queue("lossy")) {
             lossy.create(

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -111,6 +112,7 @@ final class QueuePurgeTest {
     }
 
     @Test
+    @Tag("long")
     void aLeaderThatHasNotHeardOfAPurgeDoesNotCopyADeadRecordTwice(@TempDir Path folder) throws IOException {
         String create = "{topics:[{name:'dlq.$',partitions:1,configs:{'errors.deadletterqueue.group.enable':'true'}}]}";
         try (QueueCluster cluster = new QueueCluster(folder)) {

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,6 +28,7 @@ final class QueuesWithoutCoordinatorTest {
     private static final int OFFSETS_PARTITIONS = 16;
 
     @Test
+    @Tag("long")
     void aRedriveNeedsForceWhileAnotherReaderMayBeUnknown(@TempDir Path data) throws IOException {
         String setting = "offsets.topic.num.partitions=" + OFFSETS_PARTITIONS;
         try (Broker broker = TestBroker.start(data, setting)) {

@@ -46,6 +46,7 @@ import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -329,6 +330,7 @@ final class SchemaValidationTest {
     }
 
     @Test
+    @Tag("long")
     void aLeaderThatHasNotHeardOfTheFirstRegistrationAsksForARetry() throws IOException {
         try (TestCluster cluster =
                 new TestCluster(folder.resolve("behind"), 3, Map.of("offsets.topic.replication.factor", "1"))) {

@@ -57,6 +57,7 @@ import org.apache.avro.generic.GenericRecordBuilder;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -484,6 +485,7 @@ final class SerializersTest {
         "Protobuf, avro-|json-schema-validator|jackson-databind",
         "JsonSchema, avro-|protobuf-java"
     })
+    @Tag("long")
     void eachFormatWorksWithoutTheLibrariesOfTheOthers(String format, String missing) throws Exception {
         List<URL> path = new ArrayList<>();
         for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Records fill the disk to its last byte. Whatever frees room has to work then, although it writes something first. */
@@ -31,6 +32,7 @@ final class FreeRoomTest extends BrokerTestBase {
     }
 
     @Test
+    @Tag("long")
     void everyCommandThatFreesRoomWorksOnARealFullDisk() throws IOException, InterruptedException {
         Path data = Files.createDirectory(folder.resolve("data"));
         assumeTrue(

@@ -7,9 +7,11 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.streams.kstream.Materialized;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A stopped application starts with another topology or protocol, and continues where it was. */
+@Tag("long")
 final class RestartedApplicationTest extends StreamsTestBase {
     @Test
     void aChangedTopologyKeepsTheOffsets() throws Exception {

@@ -20,9 +20,11 @@ import org.apache.kafka.streams.processor.StateRestoreListener;
 import org.apache.kafka.streams.state.HostInfo;
 import org.apache.kafka.streams.state.QueryableStoreTypes;
 import org.apache.kafka.streams.state.ReadOnlyKeyValueStore;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two instances have each other's standby tasks, and answer interactive queries. */
+@Tag("long")
 final class StateStoresTest extends StreamsTestBase {
     @Test
     void aPromotedStandbyKeepsItsStoreInMemory() throws Exception {

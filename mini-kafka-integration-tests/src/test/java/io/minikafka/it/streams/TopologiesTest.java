@@ -59,7 +59,7 @@ final class TopologiesTest extends StreamsTestBase {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aForeignKeyJoinFollowsATableWithOtherPartitions() throws Exception {
         application.createTopic("customers", 3);
         application.write(INPUT, forEachKey(key -> "order " + key, key -> key));
