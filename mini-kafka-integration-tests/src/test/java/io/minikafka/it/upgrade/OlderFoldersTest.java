@@ -135,7 +135,6 @@ final class OlderFoldersTest extends BrokerTestBase {
 
     /** Written by commit 8d47a080, whose broker was stopped. */
     @Test
-    @Tag("long")
     void queuesSchemasAndAMirrorAreAsTheyWere() throws Exception {
         unpack("with-queues-schemas-and-a-mirror.zip");
         startWithoutRetention();
