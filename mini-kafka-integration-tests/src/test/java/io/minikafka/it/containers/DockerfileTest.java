@@ -14,7 +14,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The Dockerfile of the archive builds an image that works. */
 @Tag("container")
-@Tag("representative")
 @Timeout(600)
 @Tag("black-box")
 final class DockerfileTest {
