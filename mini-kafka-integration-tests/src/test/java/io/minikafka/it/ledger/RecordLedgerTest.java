@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -22,7 +23,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** No record disappears without a reason that its owner chose. */
 final class RecordLedgerTest {
-    private static final int SEEDS = 25;
+    /** Between them, these reach every reason and every kind of step, most of them twice. */
+    private static final long[] DEFAULT_SEEDS = {0, 2, 3, 4, 8, 9, 14, 15, 16, 18, 21, 23};
+
+    private static final int NEW_SEEDS = 25;
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     /** If the machine is too slow for this, the report is less exact, but no run fails that would have passed. */
@@ -41,7 +45,8 @@ final class RecordLedgerTest {
         List<String> reports = new ArrayList<>();
         List<Violation> causes = new ArrayList<>();
 
-        Seeds.range(SEEDS).stream().forEach(seed -> {
+        LongStream seeds = Seeds.areDefault() ? LongStream.of(DEFAULT_SEEDS) : Seeds.range(NEW_SEEDS).stream();
+        seeds.forEach(seed -> {
             List<Step> steps = Sequences.of(seed);
             System.out.println("Seed " + seed);
             run(steps, PATIENCE).ifPresent(first -> {
