@@ -25,6 +25,13 @@ final class DurableChangesTest {
 
     @Tag("long")
     @ParameterizedTest
+    @EnumSource(names = {"TOPIC_DELETION_WITH_EACH_LOSS", "RECORD_DELETION_WITH_EACH_LOSS"})
+    void onOneBrokerWithEachLossAtEachStep(Series series) throws IOException, InterruptedException {
+        run(series, 1);
+    }
+
+    @Tag("long")
+    @ParameterizedTest
     @EnumSource(names = {"CHANGES", "TOPIC_DELETION", "RECORD_DELETION"})
     void onThreeBrokers(Series series) throws IOException, InterruptedException {
         run(series, 3);

@@ -45,9 +45,18 @@ final class InterruptedDeletion {
                 rpc("deleteRecords", "{partitions:[{" + ORDERS + ",offset:" + RECORDS + "}]}"), 1024);
     }
 
-    /** Returns false if the deletion has ended before the step of this run. */
+    /** Each step has one run, and the losses take turns. Returns false if the deletion has ended before the step of this run. */
     boolean run(Simulation simulation, int number) {
-        stepsLeft = simulation.brokers() == 1 ? number / LOSSES.size() : number; // a cluster has far more steps
+        return run(simulation, number, number);
+    }
+
+    /** The same with a run for each loss at each step. */
+    boolean runWithEachLoss(Simulation simulation, int number) {
+        return run(simulation, number, number / LOSSES.size());
+    }
+
+    private boolean run(Simulation simulation, int number, int steps) {
+        stepsLeft = steps;
         int loss = Math.floorMod(number + simulation.seed(), LOSSES.size());
         simulation.run(
                 request.name() + " with loss " + loss + " after " + stepsLeft + " steps",

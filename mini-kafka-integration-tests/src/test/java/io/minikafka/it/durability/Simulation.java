@@ -49,6 +49,8 @@ record Simulation(Path folder, long seed, int brokers) {
         CHANGES,
         TOPIC_DELETION,
         RECORD_DELETION,
+        TOPIC_DELETION_WITH_EACH_LOSS,
+        RECORD_DELETION_WITH_EACH_LOSS,
         SYNCS_OF_ROUTINES,
         SYNCS_OF_CHANGES
     }
@@ -77,6 +79,9 @@ record Simulation(Path folder, long seed, int brokers) {
             }
             case TOPIC_DELETION -> InterruptedDeletion.ofTopic().run(this, number);
             case RECORD_DELETION -> InterruptedDeletion.ofRecords().run(this, number);
+            case TOPIC_DELETION_WITH_EACH_LOSS -> InterruptedDeletion.ofTopic().runWithEachLoss(this, number);
+            case RECORD_DELETION_WITH_EACH_LOSS ->
+                InterruptedDeletion.ofRecords().runWithEachLoss(this, number);
             case SYNCS_OF_ROUTINES -> SyncsInARow.run(this, SyncsInARow.routines(brokers), number);
             case SYNCS_OF_CHANGES ->
                 SyncsInARow.run(this, changes().stream().map(SyncsInARow::of).toList(), number);
