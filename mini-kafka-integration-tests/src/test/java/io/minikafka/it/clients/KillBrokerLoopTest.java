@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
@@ -42,6 +43,9 @@ final class KillBrokerLoopTest {
     private static final int PRODUCERS = 2;
     private static final int THREADS_EACH = 2;
     private static final String TOPIC = "ledger";
+
+    /** Of each thread. Without a limit, a slow start of the broker would only multiply the records to check. */
+    private static final int MAX_UNACKNOWLEDGED = 1_000;
 
     /** What a producer was told about a record. */
     private record Acknowledged(String value, RecordMetadata where) {}
@@ -123,9 +127,12 @@ final class KillBrokerLoopTest {
 
     /** Each thread writes to all partitions in turn, many records ahead of the acknowledgements. */
     private void produce(MiniKafkaProducer<String, String> producer, String name) {
+        Semaphore room = new Semaphore(MAX_UNACKNOWLEDGED);
         for (int i = 0; producing.get(); i++) {
+            room.acquireUninterruptibly();
             String value = name + " " + i;
             producer.send(new ProducerRecord<>(TOPIC, i % PARTITIONS, null, value), (where, failure) -> {
+                room.release();
                 if (failure != null) {
                     failures.add(failure);
                 } else {
