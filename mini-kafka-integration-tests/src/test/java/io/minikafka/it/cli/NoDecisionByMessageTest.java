@@ -69,6 +69,6 @@ final class NoDecisionByMessageTest {
     }
 
     private static boolean readsMessage(JavaMethodCall call) {
-        return call.getName().equals("getMessage");
+        return call.getName().equals("getMessage") || call.getName().equals("getLocalizedMessage");
     }
 }
