@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Test;
 
 /** How the console shows topics together with their mirrors, schemas and queues, and the text of users in them. */
 @Tag("browser")
-@Tag("representative")
 @Tag("black-box")
 final class ConsoleTopicsTest extends ConsoleTestBase {
     private static final String OVERRIDE = Character.toString(0x202e);
@@ -22,6 +21,7 @@ final class ConsoleTopicsTest extends ConsoleTestBase {
     private static final String PASSWORD = "a long password";
 
     @Test
+    @Tag("representative")
     void aTopicLeadsToItsSchemasAndQueuesAndAPhoneShowsItsFirstRecord() {
         rpc.createWith("jobs", List.of("first", "second"));
         rpc.call(
@@ -125,6 +125,7 @@ final class ConsoleTopicsTest extends ConsoleTestBase {
     }
 
     @Test
+    @Tag("representative")
     void controlAndDirectionCharactersAreShownEscapedAndSentExactly() {
         String text = "pay" + OVERRIDE + "001" + CONTROL + "\n\tnext";
         String shown = "pay" + SHOWN_OVERRIDE + "001\\x85";
@@ -171,6 +172,7 @@ final class ConsoleTopicsTest extends ConsoleTestBase {
     }
 
     @Test
+    @Tag("representative")
     void aUserWithFewPermissionsSeesTheMarksAndIsRefusedNothingForThem() throws IOException {
         try (Broker source = TestBroker.start(folder.resolve("open"));
                 Broker secured = TestBroker.start(
