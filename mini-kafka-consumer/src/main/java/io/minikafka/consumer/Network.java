@@ -42,6 +42,7 @@ final class Network implements AutoCloseable {
         EventLoop loop = thread.eventLoop();
         Backoff backoff = new Backoff(config.client.retryBackoffMs, config.client.retryBackoffMaxMs, new Random());
         this.thread = thread;
+        // Nothing connects before the constructor ends, so no notification finds the group unset.
         this.client = new ClusterClient(config.client, loop, this::onNotification);
         this.retrier = new Retrier(loop, backoff, activity.nanoClock);
         this.group = config.groupId.map(groupId -> {

@@ -24,13 +24,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /** A group as requests of both protocols, metrics and the console show it. */
-public record GroupView(Group group, GroupTopics topics, LogEnds logEnds) {
+public final class GroupView {
+    private final Group group;
+    private final GroupTopics topics;
+    private final LogEnds logEnds;
+
+    GroupView(Group group, GroupTopics topics, LogEnds logEnds) {
+        this.group = group;
+        this.topics = topics;
+        this.logEnds = logEnds;
+    }
+
     /** A group that does not exist, or that is not described because of this error. */
     static DescribeGroups.Group dead(String groupId, Optional<RpcError> error) {
         return new DescribeGroups.Group(
@@ -201,7 +210,7 @@ public record GroupView(Group group, GroupTopics topics, LogEnds logEnds) {
     /** Those that are owned or have a commit, and all others of their topics and of the subscribed topics. */
     private List<PartitionLag> partitions(Set<String> subscribed) {
         Map<TopicPartition, String> owners = group.members().owners();
-        SortedSet<TopicPartition> partitions = group.offsets().partitions();
+        Set<TopicPartition> partitions = group.offsets().partitions();
         partitions.addAll(owners.keySet());
         Set<String> wholeTopics = new TreeSet<>(subscribed);
         if (partitions.isEmpty()) { // its consumers may get stuck before their first commit

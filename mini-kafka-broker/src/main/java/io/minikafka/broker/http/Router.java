@@ -10,30 +10,47 @@ import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Finds the route of a request. The first row whose path matches decides, with the other methods of that path. Immutable.
- *
- * @param apis the REST APIs of features, which take precedence over {@code routes}
- * @param apiRoutes finds the route of a call that one of those serves
- * @param logins empty if the broker has none
- */
-public record Router(
-        List<Route> routes,
-        List<HttpApi> apis,
-        BiFunction<HttpApi, HttpCall, Route> apiRoutes,
-        SameOrigin sameOrigin,
-        Optional<HttpLogins> logins) {
+/** Finds the route of a request. The first row whose path matches decides, with the other methods of that path. Immutable. */
+public final class Router {
     private static final String APICURIO =
             "Mini Kafka does not serve Apicurio's API at /apis/registry. Its registry has Confluent's API:"
                     + " use Confluent's serializers or Mini Kafka's, with the broker's address as schema.registry.url";
 
-    public Router {
-        routes = List.copyOf(routes);
-        apis = List.copyOf(apis);
+    private final List<Route> routes;
+    private final List<HttpApi> apis;
+    private final BiFunction<HttpApi, HttpCall, Route> apiRoutes;
+    private final SameOrigin sameOrigin;
+    private final Optional<HttpLogins> logins;
+
+    /**
+     * @param apis the REST APIs of features, which take precedence over {@code routes}
+     * @param apiRoutes finds the route of a call that one of those serves
+     * @param logins empty if the broker has none
+     */
+    Router(
+            List<Route> routes,
+            List<HttpApi> apis,
+            BiFunction<HttpApi, HttpCall, Route> apiRoutes,
+            SameOrigin sameOrigin,
+            Optional<HttpLogins> logins) {
+        this.apis = List.copyOf(apis);
+        this.apiRoutes = apiRoutes;
+        this.routes = List.copyOf(routes);
+        this.sameOrigin = sameOrigin;
+        this.logins = logins;
+    }
+
+    /** Empty if the broker has none. */
+    Optional<HttpLogins> logins() {
+        return logins;
     }
 
     Optional<HttpApi> apiOf(HttpCall call) {
         return apis.stream().filter(api -> api.serves(call)).findFirst();
+    }
+
+    List<Route> routes() {
+        return routes;
     }
 
     /**

@@ -177,7 +177,7 @@ public final class Client implements MemberConnection {
     public void named(ClientName clientName) {
         if (clientName.name().isPresent() || clientName.version().isPresent()) {
             name = clientName;
-            if (keptOpen) {
+            if (keptOpen) { // the connection of an HTTP client is named by its User-Agent
                 peer.named(clientName);
             }
         }

@@ -15,7 +15,13 @@ import java.util.function.Supplier;
  *
  * <p>Threads: the client's event loop.
  */
-public record LargeResponses(OffloadQueue worker) {
+public final class LargeResponses {
+    private final OffloadQueue worker;
+
+    LargeResponses(OffloadQueue worker) {
+        this.worker = worker;
+    }
+
     /**
      * Has {@code writing} write a response, and {@code sending} send it, on the event loop. Until a large one is sent, the client
      * gets no further ones. Other brokers need no such limit: they call for many clients, which would wait for each other.

@@ -14,6 +14,7 @@ import java.security.cert.CertificateNotYetValidException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
@@ -70,7 +71,7 @@ record KeySetReader(JwtConfig config, Duration timeout) {
         } catch (IOException | GeneralSecurityException | ConfigException e) {
             throw Failure.refusal(
                     "the broker's TLS settings for it cannot be used",
-                    String.valueOf(e.getMessage()),
+                    Objects.requireNonNullElse(e.getMessage(), e.toString()),
                     "correct " + JwtConfig.TRUSTSTORE.name() + ", or the ssl. options of OAuthBearerLoginModule");
         }
     }

@@ -2,7 +2,7 @@ package io.minikafka.cli.copy;
 
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
-import io.minikafka.cli.failure.Failures;
+import io.minikafka.cli.failure.CliException;
 import io.minikafka.common.ConsumerGroupMetadata;
 import io.minikafka.common.OffsetAndMetadata;
 import io.minikafka.common.TopicPartition;
@@ -43,12 +43,15 @@ final class Checkpoints implements AutoCloseable {
         if (!commits.isEmpty() && commits.values().stream().allMatch(new PositionFormat(first)::isOfOtherSelection)) {
             return true;
         }
-        // The ACLs of this user may allow only the first id.
-        return commits.isEmpty()
-                && Failures.unless(
-                                ErrorCode.GROUP_AUTHORIZATION_FAILED,
-                                () -> !commits(session, first.further(), false).isEmpty())
-                        .orElse(false);
+        try {
+            return commits.isEmpty()
+                    && !commits(session, first.further(), false).isEmpty();
+        } catch (CliException e) {
+            if (e.hasCode(ErrorCode.GROUP_AUTHORIZATION_FAILED)) {
+                return false; // the ACLs of this user allow only the first id
+            }
+            throw e;
+        }
     }
 
     /** The stored position, which another run may still change. Fails if this copy cannot continue from it. */

@@ -6,14 +6,13 @@ import io.minikafka.admin.TopicDescription;
 import io.minikafka.admin.TopicListing;
 import io.minikafka.cli.cluster.ClusterView;
 import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.Descriptions;
 import io.minikafka.cli.connection.ReadinessPage;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.Failures;
-import io.minikafka.cli.queues.QueueQuery;
 import io.minikafka.cli.schemas.ParsedSchemas;
 import io.minikafka.cli.terminal.Amount;
-import io.minikafka.cli.topics.TopicsDescribe;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.ApiVersions;
 import io.minikafka.common.api.DescribeBroker;
@@ -88,8 +87,8 @@ final class BrokerChecks {
         BatchingCheck.of(state.batchingPauses).ifPresent(findings::add);
         findings.addAll(SecurityChecks.findings(session, state));
         findings.add(exposure(
-                QueueQuery.value(configs, "host"),
-                QueueQuery.value(configs, "authentication").equals("required")));
+                Descriptions.config(configs, "host"),
+                Descriptions.config(configs, "authentication").equals("required")));
     }
 
     /** Whether the broker is out of its cluster, so that it cannot compare itself with the others. Valid after {@link #addTo}. */
@@ -187,7 +186,7 @@ final class BrokerChecks {
 
     private static Finding partitions(Collection<TopicDescription> topics, LogDirDescription logs) {
         String out = ClusterChecks.names(
-                topics, partition -> partition.leader().isEmpty() || TopicsDescribe.lacksLeader(partition));
+                topics, partition -> partition.leader().isEmpty() || Descriptions.hasOfflineLeader(partition));
         if (out.isEmpty()) {
             return Finding.ok(
                     "partitions",
@@ -202,7 +201,8 @@ final class BrokerChecks {
     }
 
     private static List<Finding> pausedDeletion(List<ConfigEntry> configs) {
-        return Boolean.parseBoolean(QueueQuery.value(configs, "deletion.paused").strip())
+        return Boolean.parseBoolean(
+                        Descriptions.config(configs, "deletion.paused").strip())
                 ? List.of(
                         Finding.warn(
                                 "deletion",

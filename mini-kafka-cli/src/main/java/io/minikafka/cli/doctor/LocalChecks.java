@@ -1,9 +1,9 @@
 package io.minikafka.cli.doctor;
 
 import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.Descriptions;
 import io.minikafka.cli.connection.Reach;
 import io.minikafka.cli.connection.Session;
-import io.minikafka.cli.queues.QueueQuery;
 import io.minikafka.common.api.DescribeLogDirs;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -46,7 +46,7 @@ record LocalChecks(Session session, CommonOptions common, Path given, int broker
     }
 
     private long maxConnections() {
-        String value = QueueQuery.value(session.get(session.admin().describeBrokerConfigs()), "max.connections");
+        String value = Descriptions.config(session.get(session.admin().describeBrokerConfigs()), "max.connections");
         return value.isEmpty() ? 0 : Long.parseLong(value);
     }
 }

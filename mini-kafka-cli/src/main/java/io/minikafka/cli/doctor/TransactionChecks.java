@@ -3,9 +3,9 @@ package io.minikafka.cli.doctor;
 import io.minikafka.admin.ConfigEntry;
 import io.minikafka.admin.LogDirDescription;
 import io.minikafka.cli.cluster.ClusterView;
+import io.minikafka.cli.connection.Descriptions;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.mirror.MirroredTopics;
-import io.minikafka.cli.queues.QueueQuery;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.common.InternalTopics;
 import io.minikafka.common.TopicPartition;
@@ -150,7 +150,7 @@ record TransactionChecks(Session session) {
 
     /** An fsync after each record is the policy {@code commit} by another name. */
     static String flushPolicy(List<ConfigEntry> configs, String policy, String messages) {
-        return QueueQuery.value(configs, messages).equals("1") ? "commit" : QueueQuery.value(configs, policy);
+        return Descriptions.config(configs, messages).equals("1") ? "commit" : Descriptions.config(configs, policy);
     }
 
     static List<Finding> ofFlushPolicies(String broker, Map<String, String> topics) {

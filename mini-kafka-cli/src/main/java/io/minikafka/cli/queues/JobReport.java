@@ -2,6 +2,7 @@ package io.minikafka.cli.queues;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.minikafka.admin.ConfigEntry;
+import io.minikafka.cli.connection.Descriptions;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.api.DescribeQueues;
@@ -128,11 +129,11 @@ final class JobReport {
             return Optional.of(DEAD);
         }
         return configs().map(configs -> {
-            if (job.deliveryCount() >= Integer.parseInt(QueueQuery.value(configs, "share.delivery.count.limit"))) {
+            if (job.deliveryCount() >= Integer.parseInt(Descriptions.config(configs, "share.delivery.count.limit"))) {
                 return DEAD;
             }
             String[] steps =
-                    QueueQuery.value(configs, "share.redelivery.backoff.ms").split(",", -1);
+                    Descriptions.config(configs, "share.redelivery.backoff.ms").split(",", -1);
             String step = steps[Math.min(job.deliveryCount(), steps.length) - 1].strip();
             return new Next(false, step.isEmpty() ? 0 : Long.parseLong(step));
         });

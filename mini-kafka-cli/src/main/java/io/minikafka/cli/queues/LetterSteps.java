@@ -2,6 +2,7 @@ package io.minikafka.cli.queues;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.Descriptions;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
@@ -42,7 +43,7 @@ final class LetterSteps implements AutoCloseable {
     /** Fails if there is no such queue, or if it has no dead-letter topic. */
     LetterSteps(Session session, CommonOptions common, Streams streams, String groupId, LetterSelection selection) {
         QueueQuery.describe(session, groupId);
-        this.topic = QueueQuery.value(
+        this.topic = Descriptions.config(
                 session.get(session.admin().describeGroupConfigs(groupId)), QueueQuery.DEAD_LETTER_TOPIC);
         if (topic.isEmpty()) {
             throw CliException.failed(

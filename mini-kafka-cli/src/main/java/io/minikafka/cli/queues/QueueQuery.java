@@ -3,6 +3,7 @@ package io.minikafka.cli.queues;
 import io.minikafka.admin.ConfigEntry;
 import io.minikafka.admin.GroupListing;
 import io.minikafka.admin.GroupType;
+import io.minikafka.cli.connection.Descriptions;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.common.QueueCount;
@@ -118,15 +119,6 @@ public final class QueueQuery {
                 .max();
     }
 
-    /** Empty text if there is no such config. */
-    public static String value(List<ConfigEntry> configs, String name) {
-        return configs.stream()
-                .filter(config -> config.name().equals(name))
-                .map(ConfigEntry::value)
-                .findFirst()
-                .orElse("");
-    }
-
     /** The groups that must finish a record of the topic before it is deleted. */
     static List<String> consumedBy(Session session, String topic) {
         return consumedBy(session.getOfTopic(topic, session.admin().describeConfigs(topic)));
@@ -134,7 +126,7 @@ public final class QueueQuery {
 
     /** The same, from the configs of the topic. */
     public static List<String> consumedBy(List<ConfigEntry> configs) {
-        return Arrays.stream(value(configs, CONSUMED_BY).split(",", -1))
+        return Arrays.stream(Descriptions.config(configs, CONSUMED_BY).split(",", -1))
                 .map(String::strip)
                 .filter(group -> !group.isEmpty())
                 .toList();

@@ -1,6 +1,7 @@
 package io.minikafka.cli.queues;
 
 import io.minikafka.cli.connection.ClientCommand;
+import io.minikafka.cli.connection.Descriptions;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
@@ -81,7 +82,7 @@ public final class QueuesCreate extends ClientCommand {
     private boolean isCompacted(Session session) {
         return session.hasTopic(topic)
                 && session.getIfAllowed(session.admin().describeConfigs(topic))
-                        .filter(configs -> QueueQuery.value(configs, "cleanup.policy")
+                        .filter(configs -> Descriptions.config(configs, "cleanup.policy")
                                 .toLowerCase(Locale.ROOT)
                                 .contains("compact"))
                         .isPresent();

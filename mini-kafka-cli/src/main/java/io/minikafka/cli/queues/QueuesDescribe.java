@@ -2,6 +2,7 @@ package io.minikafka.cli.queues;
 
 import io.minikafka.admin.ConfigEntry;
 import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.Descriptions;
 import io.minikafka.cli.connection.NameSelection;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.connection.SessionCommand;
@@ -86,16 +87,17 @@ public final class QueuesDescribe extends SessionCommand {
     }
 
     private static String rules(List<ConfigEntry> configs) {
-        String backoff = QueueQuery.value(configs, "share.redelivery.backoff.ms");
-        String deadLetters = QueueQuery.value(configs, QueueQuery.DEAD_LETTER_TOPIC);
+        String backoff = Descriptions.config(configs, "share.redelivery.backoff.ms");
+        String deadLetters = Descriptions.config(configs, QueueQuery.DEAD_LETTER_TOPIC);
         boolean isChosen = configs.stream()
                 .anyMatch(config -> config.name().equals(QueueQuery.DEAD_LETTER_TOPIC)
                         && config.source() == ConfigEntry.Source.GROUP);
-        return "lock " + times(QueueQuery.value(configs, "share.record.lock.duration.ms"))
-                + "; " + QueueQuery.value(configs, "share.delivery.count.limit") + " deliveries"
+        return "lock " + times(Descriptions.config(configs, "share.record.lock.duration.ms"))
+                + "; " + Descriptions.config(configs, "share.delivery.count.limit") + " deliveries"
                 + "; backoff " + (backoff.isBlank() ? "none" : times(backoff))
-                + "; delays " + (Boolean.parseBoolean(QueueQuery.value(configs, "share.delay.enable")) ? "on" : "off")
-                + "; ordering " + QueueQuery.value(configs, "share.ordering")
+                + "; delays "
+                + (Boolean.parseBoolean(Descriptions.config(configs, "share.delay.enable")) ? "on" : "off")
+                + "; ordering " + Descriptions.config(configs, "share.ordering")
                 + "; dead letters "
                 + (!deadLetters.isEmpty() ? deadLetters : isChosen ? "none" : "by the broker's default");
     }

@@ -44,7 +44,6 @@ import picocli.CommandLine.Parameters;
             "A file is checked before its first record is written; piped input is written as it arrives. The text of a record has at most 64 MiB."
         })
 public final class Produce extends ClientCommand {
-
     @Mixin
     private ClientSettings settings;
 

@@ -1,11 +1,11 @@
 package io.minikafka.cli.records;
 
 import io.minikafka.admin.TopicPartitionInfo;
+import io.minikafka.cli.connection.Descriptions;
 import io.minikafka.cli.connection.LostQuorum;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
-import io.minikafka.cli.topics.TopicsDescribe;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -15,7 +15,7 @@ final class StuckPartitions {
     private StuckPartitions() {}
 
     static void requireReadable(Session session, String topic, List<TopicPartitionInfo> chosen) {
-        require(session, topic, chosen, "read", TopicsDescribe::lacksLeader);
+        require(session, topic, chosen, "read", Descriptions::hasOfflineLeader);
     }
 
     /** All members of the ISR have to store a record before it counts as written. */

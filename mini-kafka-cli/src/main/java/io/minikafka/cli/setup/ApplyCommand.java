@@ -55,7 +55,7 @@ public final class ApplyCommand extends ClientCommand {
             new QuotaPlanner(plan).plan();
             new AclPlanner(plan).plan();
             problems.requireNone(streams);
-            return new PlanRun(streams, common, consent, plan.cluster.metadata().clusterId, plan.changes()).run();
+            return new PlanRun(streams, common, consent, session.metadata().clusterId, plan.changes()).run();
         }
     }
 }

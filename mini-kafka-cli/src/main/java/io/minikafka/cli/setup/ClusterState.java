@@ -19,7 +19,6 @@ import io.minikafka.common.api.DescribeUsers;
 import io.minikafka.common.api.ExplainAccess;
 import io.minikafka.common.api.ListGroups;
 import io.minikafka.common.api.ListOffsets;
-import io.minikafka.common.api.Metadata;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.error.ErrorDetail;
@@ -38,7 +37,6 @@ import java.util.stream.Stream;
 
 /** What the cluster has now. It asks only for what is used, so a file with only topics needs no other permissions. */
 final class ClusterState {
-
     private final Session session;
     private final Map<String, List<ConfigEntry>> topicConfigs = new HashMap<>();
 
@@ -64,11 +62,6 @@ final class ClusterState {
             }
             return found.get(0);
         };
-    }
-
-    /** Without topics. */
-    Metadata.Result metadata() {
-        return session.metadata();
     }
 
     /** Without the internal ones. */

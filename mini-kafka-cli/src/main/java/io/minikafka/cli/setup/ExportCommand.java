@@ -58,7 +58,7 @@ public final class ExportCommand extends ClientCommand {
         streams.interrupts().explain("interrupted, so the file is incomplete", "run the command again");
         Map<String, Object> document;
         try (Session session = new Session(common)) {
-            document = new ExportedSetup(new ClusterState(session, common), new Scope(prefixes, excluded))
+            document = new ExportedSetup(session, new ClusterState(session, common), new Scope(prefixes, excluded))
                     .sections(only.isEmpty() ? Setup.SECTIONS : only);
         }
         if (document.containsKey(Setup.VISIBLE_TO)) {

@@ -2,6 +2,7 @@ package io.minikafka.cli.setup;
 
 import io.minikafka.admin.ConfigEntry;
 import io.minikafka.admin.TopicListing;
+import io.minikafka.cli.connection.Session;
 import io.minikafka.common.api.QueueDefaults;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,7 +14,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /** The state of a cluster as the maps and lists of a file. Everything is sorted, so that equal setups give equal files. */
-record ExportedSetup(ClusterState cluster, Scope scope) {
+record ExportedSetup(Session session, ClusterState cluster, Scope scope) {
     /** A broker without users or ACLs gives no such section, so that its file prunes none from a secure broker. */
     Map<String, Object> sections(List<String> names) {
         Map<String, Supplier<Optional<?>>> sources = Map.of(
@@ -40,7 +41,7 @@ record ExportedSetup(ClusterState cluster, Scope scope) {
 
     /** The file of a single broker names no replication factor, or a cluster would get topics with one replica from it. */
     private Map<String, Object> topics() {
-        boolean isCluster = cluster.metadata().brokers.size() > 1;
+        boolean isCluster = session.metadata().brokers.size() > 1;
         List<String> names =
                 cluster.topics().keySet().stream().filter(scope::hasTopic).toList();
         cluster.loadTopicConfigs(names);

@@ -11,8 +11,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The runnable jar of the broker, or the broker in the native executable. Runs as a process with the same standard streams. */
-public record BrokerJar(Path java, Path jar) {
+public final class BrokerJar {
     private static final String NAME = "mini-kafka-broker.jar";
+
+    private final Path java;
+    private final Path jar;
+
+    private BrokerJar(Path java, Path jar) {
+        this.java = java;
+        this.jar = jar;
+    }
 
     /** Finds it next to the jar of this program, where the launcher puts it, or in its module, where Maven builds it. */
     public static BrokerJar beside(Path java, String classPath) {

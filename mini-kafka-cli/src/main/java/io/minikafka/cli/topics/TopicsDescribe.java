@@ -5,6 +5,7 @@ import io.minikafka.admin.LogDescription;
 import io.minikafka.admin.LogDirDescription;
 import io.minikafka.admin.TopicDescription;
 import io.minikafka.admin.TopicPartitionInfo;
+import io.minikafka.cli.connection.Descriptions;
 import io.minikafka.cli.connection.LostQuorum;
 import io.minikafka.cli.connection.NameSelection;
 import io.minikafka.cli.connection.Session;
@@ -54,7 +55,7 @@ public final class TopicsDescribe extends SessionCommand {
                 if (streams.out().isTerminal()) {
                     TieredSizes.of(session, Set.of(name)).printTo(streams.out());
                 }
-                if (topic.partitions().stream().anyMatch(TopicsDescribe::lacksLeader)) {
+                if (topic.partitions().stream().anyMatch(Descriptions::hasOfflineLeader)) {
                     session.lostQuorum()
                             .ifPresent(lost -> streams.out().line(lost.reason() + "; " + LostQuorum.REMEDY));
                 }
@@ -86,8 +87,9 @@ public final class TopicsDescribe extends SessionCommand {
         for (TopicPartitionInfo partition : topic.partitions()) {
             TopicPartition id = new TopicPartition(topic.name(), partition.partition());
             // With more replicas, a follower may have described the log.
-            boolean isOutOfService =
-                    lacksLeader(partition) && partition.replicas().size() == 1 && logs.containsKey(id);
+            boolean isOutOfService = Descriptions.hasOfflineLeader(partition)
+                    && partition.replicas().size() == 1
+                    && logs.containsKey(id);
             LogDescription log = isOutOfService ? null : logs.get(id);
             boolean hasEnd = log != null && log.highWatermark() >= 0; // a new leader may not know it yet
             table.row(
@@ -115,14 +117,8 @@ public final class TopicsDescribe extends SessionCommand {
     private static String leader(TopicPartitionInfo partition, boolean isOutOfService) {
         String fault = isOutOfService ? ", out of service" : ", does not answer";
         return partition.leader().isPresent()
-                ? partition.leader().getAsInt() + (lacksLeader(partition) ? fault : "")
+                ? partition.leader().getAsInt() + (Descriptions.hasOfflineLeader(partition) ? fault : "")
                 : "none, see mini-kafka doctor";
-    }
-
-    /** Whether the partition has a leader that does not answer. */
-    public static boolean lacksLeader(TopicPartitionInfo partition) {
-        return partition.leader().isPresent()
-                && partition.offlineReplicas().contains(partition.leader().getAsInt());
     }
 
     private static String ids(List<Integer> brokers) {

@@ -54,7 +54,7 @@ public final class UsersRemove extends SessionCommand {
         }
         String what = described(user, acls);
         if (consent.isDryRun()) {
-            streams.out().line(what + " would be removed; nothing was changed");
+            streams.say(what + " would be removed; nothing was changed");
             return;
         }
         consent.ask(streams, "Remove " + what + "?");

@@ -3,7 +3,6 @@ package io.minikafka.common.api;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.minikafka.common.rpc.JsonObject;
 import java.io.IOException;
-import java.util.Locale;
 import java.util.stream.Stream;
 
 /** The new offset in {@link AlterOffsets}, as a kind and a value. */
@@ -71,13 +70,31 @@ public final class OffsetTarget {
     }
 
     void writeFields(JsonGenerator out) throws IOException {
-        String name = kind.name().toLowerCase(Locale.ROOT);
-        if (kind == Kind.OFFSET || kind == Kind.TIME || kind == Kind.SHIFT) {
-            out.writeObjectFieldStart("to");
-            out.writeNumberField(name, value);
-            out.writeEndObject();
-        } else {
-            out.writeStringField("to", name);
+        switch (kind) {
+            case EARLIEST:
+                out.writeStringField("to", "earliest");
+                return;
+            case LATEST:
+                out.writeStringField("to", "latest");
+                return;
+            case PURGE:
+                out.writeStringField("to", "purge");
+                return;
+            case OFFSET:
+                write(out, "offset");
+                return;
+            case TIME:
+                write(out, "time");
+                return;
+            case SHIFT:
+                write(out, "shift");
+                return;
         }
+    }
+
+    private void write(JsonGenerator out, String name) throws IOException {
+        out.writeObjectFieldStart("to");
+        out.writeNumberField(name, value);
+        out.writeEndObject();
     }
 }

@@ -12,10 +12,21 @@ import java.util.List;
 import org.apache.avro.Schema;
 
 /** Turns Avro's binary encoding into plain JSON. It allocates nothing for a length that the payload does not have. */
-record AvroDecoder(ByteBuffer in, JsonGenerator json, Runnable checkSize, Steps steps) {
+final class AvroDecoder {
+    private final ByteBuffer in;
+    private final JsonGenerator json;
+    private final Runnable checkSize;
+    private final Steps steps = new Steps();
+
+    private AvroDecoder(ByteBuffer in, JsonGenerator json, Runnable checkSize) {
+        this.in = in;
+        this.json = json;
+        this.checkSize = checkSize;
+    }
+
     static String decode(Schema schema, ByteBuffer payload) {
         ByteBuffer in = payload.slice().order(ByteOrder.LITTLE_ENDIAN);
-        return JsonText.write((json, checkSize) -> new AvroDecoder(in, json, checkSize, new Steps()).payload(schema));
+        return JsonText.write((json, checkSize) -> new AvroDecoder(in, json, checkSize).payload(schema));
     }
 
     private void payload(Schema schema) throws IOException {

@@ -35,9 +35,27 @@ import java.util.stream.Stream;
  * Decides about the schemas that one client sends. Pure: it changes nothing, and returns the records to write or throws a {@link
  * BrokerException} or a {@link Verdicts.SlowCheckException}.
  */
-record SchemaRules(
-        SchemaState state, Access access, SchemaParser parser, Verdicts verdicts, SchemaHost host, long maxBytes) {
+final class SchemaRules {
     private static final int MAX_IMPORTED_ID = 2_000_000_000;
+
+    private final SchemaState state;
+    private final Access access;
+    private final SchemaParser parser;
+    private final Verdicts verdicts;
+    private final SchemaHost host;
+    private final long maxBytes;
+    private final SchemaReads reads;
+
+    SchemaRules(
+            SchemaState state, Access access, SchemaParser parser, Verdicts verdicts, SchemaHost host, long maxBytes) {
+        this.state = state;
+        this.access = access;
+        this.parser = parser;
+        this.verdicts = verdicts;
+        this.host = host;
+        this.maxBytes = maxBytes;
+        this.reads = new SchemaReads(state, access);
+    }
 
     /** The next id is {@linkplain SchemaIds#isDue not due} yet. The same request succeeds within seconds. */
     static final class IdNotDueException extends BrokerException {
@@ -65,7 +83,7 @@ record SchemaRules(
                     subject,
                     request,
                     id,
-                    OfferedSchema.imported(reads(), parser, request.schema, request.has(SchemaOption.NORMALIZE), mode));
+                    OfferedSchema.imported(reads, parser, request.schema, request.has(SchemaOption.NORMALIZE), mode));
         }
         OfferedSchema offered = offered(subject, request, request.schema, false);
         Predicate<Version> isNamed = version ->
@@ -86,12 +104,12 @@ record SchemaRules(
      */
     private boolean canFollow(Version old, OfferedSchema offered) {
         String subject = old.subject();
-        return offered.isFormOf(reads().latest(reads().live(subject)))
+        return offered.isFormOf(reads.latest(reads.live(subject)))
                 && state.referrers(old).findAny().isEmpty()
                 && state.mode(subject) == SchemaMode.READWRITE
                 && Subjects.may(state, access, AclOperation.WRITE, subject)
                 && !host.hasMirror()
-                && reasons(offered, level(subject), policy(subject), reads().live(subject))
+                && reasons(offered, level(subject), policy(subject), reads.live(subject))
                         .isEmpty();
     }
 
@@ -109,7 +127,7 @@ record SchemaRules(
                     + request.version.getAsInt() + " needs the mode IMPORT");
         }
         requireValid(subject, offered);
-        List<String> reasons = reasons(offered, level(subject), policy(subject), reads().live(subject));
+        List<String> reasons = reasons(offered, level(subject), policy(subject), reads.live(subject));
         if (!reasons.isEmpty()) {
             throw BrokerException.ofElement(
                     ErrorCode.INCOMPATIBLE_SCHEMA,
@@ -126,15 +144,15 @@ record SchemaRules(
 
     /** How a new version could break the users of a subject, also those who use its latest version, whatever its level is. */
     private Optional<String> harm(String subject, OfferedSchema offered) {
-        List<Version> live = reads().live(subject);
+        List<Version> live = reads.live(subject);
         if (live.isEmpty()) {
             return Optional.empty();
         }
-        SchemaVersion latest = state.describe(reads().latest(live));
-        Set<String> needed = reads().referenced(latest.schema).stream()
+        SchemaVersion latest = state.describe(reads.latest(live));
+        Set<String> needed = reads.referenced(latest.schema).stream()
                 .map(version -> version.subject)
                 .collect(Collectors.toSet());
-        return reads().referenced(offered.stored().schema()).stream()
+        return reads.referenced(offered.stored().schema()).stream()
                 .filter(version -> !needed.contains(version.subject) && !Subjects.isShared(state, version.subject))
                 .map(version -> "it refers to " + version.subject + ", which not every user may read")
                 .findFirst()
@@ -189,7 +207,7 @@ record SchemaRules(
             Subjects.require(state, access, AclOperation.DELETE, subject);
         }
         OfferedSchema offered = OfferedSchema.planned(
-                reads(),
+                reads,
                 parser,
                 one.schema,
                 request.versions.subList(0, last),
@@ -234,7 +252,7 @@ record SchemaRules(
         }
         Optional<Version> known = request.version.isPresent()
                 ? state.version(subject, request.version.getAsInt())
-                : reads().live(subject).stream()
+                : reads.live(subject).stream()
                         .filter(version -> version.id() == id)
                         .findFirst();
         if (known.isEmpty()) {
@@ -297,7 +315,7 @@ record SchemaRules(
         String subject = Contexts.subject(state, request.subject);
         Subjects.requireRead(state, access, subject);
         boolean withDeleted = request.has(SchemaOption.DELETED);
-        reads().versions(subject, withDeleted); // an unknown subject has its own error
+        reads.versions(subject, withDeleted); // an unknown subject has its own error
         OfferedSchema offered = offered(subject, request, request.schema, true);
         return offered.find(subject, withDeleted)
                 .or(() -> offered.findOld(subject, withDeleted))
@@ -317,7 +335,7 @@ record SchemaRules(
         String subject = Contexts.subject(state, request.subject);
         Subjects.requireRead(state, access, subject);
         Contexts.requireDefault(state, subject);
-        List<Version> live = reads().live(subject);
+        List<Version> live = reads.live(subject);
         boolean isForOne = request.version > 0;
         if (isForOne && live.isEmpty()) {
             throw BrokerException.ofElement(
@@ -325,7 +343,7 @@ record SchemaRules(
         }
         List<Version> compared = request.version == SchemaVersion.ALL || live.isEmpty()
                 ? live
-                : List.of(reads().version(subject, request.version, false));
+                : List.of(reads.version(subject, request.version, false));
         OfferedSchema offered = offered(subject, request, request.schema, false);
         requireValid(subject, offered);
         boolean isRegistered = request.version == SchemaVersion.ALL
@@ -349,9 +367,9 @@ record SchemaRules(
         }
         try {
             List<String> violations = offered.parsed().violations();
-            List<Version> live = reads().live(subject);
+            List<Version> live = reads.live(subject);
             if (!violations.isEmpty() && !live.isEmpty() && offered.parsed().type() != SchemaType.PROTOBUF) {
-                violations = offered.parsed().newViolations(parse(state.describe(reads().latest(live))));
+                violations = offered.parsed().newViolations(parse(state.describe(reads.latest(live))));
             }
             if (!violations.isEmpty()) {
                 throw new FormatException(violations.stream()
@@ -372,7 +390,7 @@ record SchemaRules(
         } catch (BrokerException e) { // for example, it is too large for the heap of this broker
             validity = new SchemaValidity(List.of(), Optional.of(e.getMessage()));
         }
-        if (reads().referenced(version.schema).stream().allMatch(to -> Subjects.mayRead(state, access, to.subject))) {
+        if (reads.referenced(version.schema).stream().allMatch(to -> Subjects.mayRead(state, access, to.subject))) {
             return validity;
         }
         String hidden = "the reason needs the permission to read its references";
@@ -389,10 +407,6 @@ record SchemaRules(
         }
     }
 
-    private SchemaReads reads() {
-        return new SchemaReads(state, access);
-    }
-
     private Compatibility level(String subject) {
         return state.effective(subject).compatibility.orElseThrow();
     }
@@ -403,7 +417,7 @@ record SchemaRules(
 
     private List<String> reasons(
             OfferedSchema offered, Compatibility level, CompatibilityPolicy policy, List<Version> versions) {
-        return verdicts.reasons(new CompatibilityCheck(reads(), offered, level, policy, versions), parser);
+        return verdicts.reasons(new CompatibilityCheck(reads, offered, level, policy, versions), parser);
     }
 
     /** Whether the request asks for another text than the stored one. */
@@ -427,13 +441,12 @@ record SchemaRules(
     }
 
     private ParsedSchema parse(SchemaVersion version) {
-        return parser.parse(version, reads().referenced(version.schema));
+        return parser.parse(version, reads.referenced(version.schema));
     }
 
     /** The setting {@code normalize} says nothing about the indexes that the client writes, so it never changes a text. */
     private OfferedSchema offered(String subject, SchemaRequest<?> request, Schema sent, boolean withDeleted) {
-        OfferedSchema offered =
-                OfferedSchema.of(reads(), parser, sent, request.has(SchemaOption.NORMALIZE), withDeleted);
+        OfferedSchema offered = OfferedSchema.of(reads, parser, sent, request.has(SchemaOption.NORMALIZE), withDeleted);
         return state.effective(subject).normalize.orElse(false) ? offered.comparedNormalized() : offered;
     }
 

@@ -26,17 +26,17 @@ import org.slf4j.LoggerFactory;
  * was acknowledged, so it is dropped and no loss.
  *
  * <p>Threads: one.
- *
- * @param segments oldest first, at least one; those after a damage are taken out
  */
-public record LogRecovery(
-        TopicPartition partition,
-        List<Segment> segments,
-        DerivedState state,
-        LogConfig config,
-        FileSystem files,
-        InstantSource clock) {
+public final class LogRecovery {
     private static final Logger LOG = LoggerFactory.getLogger(LogRecovery.class);
+
+    private final TopicPartition partition;
+    private final List<Segment> segments;
+    private final DerivedState state;
+    private final LogConfig config;
+    private final FileSystem files;
+    private final InstantSource clock;
+    private long recoveredBytes;
 
     /**
      * A log after its recovery.
@@ -49,6 +49,22 @@ public record LogRecovery(
     public record Result(
             SegmentAppender end, FlushProgress progress, long recoveredBytes, Optional<String> outOfService) {}
 
+    /** @param segments oldest first, at least one; those after a damage are taken out */
+    public LogRecovery(
+            TopicPartition partition,
+            List<Segment> segments,
+            DerivedState state,
+            LogConfig config,
+            FileSystem files,
+            InstantSource clock) {
+        this.partition = partition;
+        this.segments = segments;
+        this.state = state;
+        this.config = config;
+        this.files = files;
+        this.clock = clock;
+    }
+
     /** Recovers the log. {@code losses} has those of earlier starts, and gets the new ones. */
     public Result run(LastStop lastStop, LogCheckpoints checkpoints, UnannouncedLosses losses) throws IOException {
         try {
@@ -57,7 +73,7 @@ public record LogRecovery(
             List<Segment> later = segments.subList(segments.indexOf(e.end().segment()) + 1, segments.size());
             later.forEach(Segment::release);
             later.clear();
-            return result(e.end(), checkpoints.progress(), losses, 0, Optional.of(e.getMessage()));
+            return result(e.end(), checkpoints.progress(), losses, Optional.of(e.getMessage()));
         }
     }
 
@@ -106,7 +122,8 @@ public record LogRecovery(
             SetAsideSegments later = new SetAsideSegments(partition, segments, config, files, clock.millis(), losses);
             end = later.after(end, recovery.rest(), checkpoints.replicated(), Math.max(0, state.latestEpoch()));
         }
-        return result(end, progress, losses, clean ? 0 : recovery.scannedBytes(), Optional.empty());
+        recoveredBytes = clean ? 0 : recovery.scannedBytes();
+        return result(end, progress, losses, Optional.empty());
     }
 
     /** The log syncs its folder before the first append. Until then, the next start finds the same gap. */
@@ -138,11 +155,7 @@ public record LogRecovery(
     }
 
     private Result result(
-            SegmentAppender end,
-            FlushProgress progress,
-            UnannouncedLosses losses,
-            long recoveredBytes,
-            Optional<String> outOfService)
+            SegmentAppender end, FlushProgress progress, UnannouncedLosses losses, Optional<String> outOfService)
             throws IOException {
         long endOffset = end.nextOffset();
         if (endOffset < progress.syncedOffset()) {
