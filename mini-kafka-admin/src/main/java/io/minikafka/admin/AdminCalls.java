@@ -7,6 +7,7 @@ import io.minikafka.common.client.Retrier;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.Connection;
+import io.minikafka.common.rpc.Futures;
 import io.minikafka.common.rpc.RpcCall;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
@@ -161,7 +162,7 @@ final class AdminCalls {
 
     private void awaitIdle(Duration timeout) {
         CompletableFuture<Void> idle = CompletableFuture.supplyAsync(() -> new ArrayList<>(underWay.values()), loop)
-                .thenCompose(calls -> CompletableFuture.allOf(calls.toArray(new CompletableFuture<?>[0])));
+                .thenCompose(Futures::allOf);
         try {
             idle.get(TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS);
         } catch (ExecutionException | TimeoutException e) {

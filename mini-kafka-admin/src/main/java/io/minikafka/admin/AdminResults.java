@@ -1,5 +1,6 @@
 package io.minikafka.admin;
 
+import io.minikafka.common.rpc.Futures;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -39,9 +40,8 @@ public final class AdminResults<K, V> {
 
     /** Completes when all are done. Fails if one has failed, with the first failure. */
     public CompletableFuture<Map<K, V>> all() {
-        CompletableFuture<?>[] futures = values.values().toArray(new CompletableFuture<?>[0]);
         CompletableFuture<Map<K, V>> all = new CompletableFuture<>();
-        CompletableFuture.allOf(futures).whenComplete((done, failure) -> {
+        Futures.allOf(values.values()).whenComplete((done, failure) -> {
             Map<K, V> results = new LinkedHashMap<>();
             for (Map.Entry<K, CompletableFuture<V>> value : values.entrySet()) {
                 value.getValue().whenComplete((result, why) -> {

@@ -9,6 +9,7 @@ import io.minikafka.common.client.CoordinatorKey;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.Connection;
+import io.minikafka.common.rpc.Futures;
 import io.minikafka.common.rpc.RpcCall;
 import io.minikafka.common.rpc.RpcError;
 import java.util.ArrayList;
@@ -86,7 +87,7 @@ final class Routes {
                     .map(id -> unlessSingle(view, () -> cluster.connection(id))
                             .thenCompose(broker -> cluster.call(broker, request)))
                     .collect(Collectors.toUnmodifiableList());
-            return allOf(answers).thenApply(done -> Values.list(answers, CompletableFuture::join));
+            return Futures.allOf(answers).thenApply(done -> Values.list(answers, CompletableFuture::join));
         });
     }
 
@@ -144,7 +145,7 @@ final class Routes {
                 return null;
             }));
         }
-        return allOf(found).thenCompose(none -> {
+        return Futures.allOf(found).thenCompose(none -> {
             List<CompletableFuture<Void>> answers = new ArrayList<>();
             byBroker.forEach((broker, places) -> answers.add(question.ask(broker, Values.list(places, elements::get))
                     .handle((told, failure) -> {
@@ -153,15 +154,11 @@ final class Routes {
                         }
                         return null;
                     })));
-            return allOf(answers).thenApply(done -> outcomes);
+            return Futures.allOf(answers).thenApply(done -> outcomes);
         });
     }
 
     private static <V> Outcome<V> failed(Throwable failure) {
         return new Outcome<>(null, Optional.of(RpcError.of(BrokerException.of(failure))));
-    }
-
-    private static CompletableFuture<Void> allOf(List<? extends CompletableFuture<?>> futures) {
-        return CompletableFuture.allOf(futures.toArray(new CompletableFuture<?>[0]));
     }
 }

@@ -3,6 +3,7 @@ package io.minikafka.consumer;
 import io.minikafka.common.api.Acknowledge;
 import io.minikafka.common.api.Receive;
 import io.minikafka.common.rpc.Connection;
+import io.minikafka.common.rpc.Futures;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -64,12 +65,6 @@ final class DeferredAccepts {
     }
 
     private void sendAlone() {
-        alone.get().whenComplete((answer, failure) -> {
-            if (failure == null) {
-                result.complete(answer);
-            } else {
-                result.completeExceptionally(failure);
-            }
-        });
+        alone.get().whenComplete((answer, failure) -> Futures.complete(result, answer, failure));
     }
 }

@@ -11,6 +11,7 @@ import io.minikafka.common.client.ClusterClient;
 import io.minikafka.common.client.Retrier;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.Futures;
 import io.minikafka.common.rpc.RpcError;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -146,20 +147,19 @@ final class OffsetClient {
                     isolation, partitions.stream().map(asked::get).collect(Collectors.toList()));
             answers.add(client.connection(leader).thenCompose(connection -> client.call(connection, request)));
         });
-        return CompletableFuture.allOf(answers.toArray(new CompletableFuture<?>[0]))
-                .thenApply(all -> {
-                    Map<TopicPartition, ListOffsets.Found> offsets = new HashMap<>();
-                    answers.forEach(answer -> answer.join().partitions.forEach(found -> {
-                        found.error
-                                .filter(error -> !Fetcher.isTopicReplaced(error.code))
-                                .ifPresent(error -> {
-                                    leaders.learn(found.partition, error.exception());
-                                    throw error.exception();
-                                });
-                        offsets.put(found.partition, found);
-                    }));
-                    return offsets;
-                });
+        return Futures.allOf(answers).thenApply(all -> {
+            Map<TopicPartition, ListOffsets.Found> offsets = new HashMap<>();
+            answers.forEach(answer -> answer.join().partitions.forEach(found -> {
+                found.error
+                        .filter(error -> !Fetcher.isTopicReplaced(error.code))
+                        .ifPresent(error -> {
+                            leaders.learn(found.partition, error.exception());
+                            throw error.exception();
+                        });
+                offsets.put(found.partition, found);
+            }));
+            return offsets;
+        });
     }
 
     private static Map<TopicPartition, OffsetFetch.Committed> byPartition(OffsetFetch.Result result) {

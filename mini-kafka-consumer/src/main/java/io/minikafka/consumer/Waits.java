@@ -2,9 +2,9 @@ package io.minikafka.consumer;
 
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.Futures;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -99,14 +99,7 @@ final class Waits {
         awaitedCall = true;
         future.whenComplete((value, failure) -> mailbox.signal());
         until(future::isDone, what, timeout, wakeup);
-        try {
-            return future.join();
-        } catch (CompletionException e) {
-            if (e.getCause() instanceof RuntimeException) {
-                throw (RuntimeException) e.getCause();
-            }
-            throw e;
-        }
+        return Futures.join(future);
     }
 
     /** Waits until the condition is true. A task or signal of the mailbox must change it. */

@@ -6,10 +6,10 @@ import io.minikafka.common.client.DraftingSerializer.Draft;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.record.Header;
 import io.minikafka.common.record.RecordBatchBuilder;
+import io.minikafka.common.rpc.Futures;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -84,11 +84,7 @@ final class DeferredRecord {
     }
 
     private static byte[] finished(byte[] bytes, CompletableFuture<UnaryOperator<byte[]>> finisher) {
-        try {
-            return finisher == null ? bytes : finisher.join().apply(bytes);
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof RuntimeException ? (RuntimeException) e.getCause() : e;
-        }
+        return finisher == null ? bytes : Futures.join(finisher).apply(bytes);
     }
 
     /** The size of a batch with this record alone. */

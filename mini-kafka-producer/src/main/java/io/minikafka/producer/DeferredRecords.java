@@ -4,6 +4,7 @@ import io.minikafka.common.TopicPartition;
 import io.minikafka.common.client.Cluster;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.Futures;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
@@ -119,7 +120,7 @@ final class DeferredRecords {
             }
             flushes.add(last.left.thenCompose(none -> flushBatches.get()));
         }
-        return CompletableFuture.allOf(flushes.toArray(new CompletableFuture<?>[0]));
+        return Futures.allOf(flushes);
     }
 
     void failAll(BrokerException cause) {

@@ -5,6 +5,7 @@ import io.minikafka.common.api.TransactionalProducer;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.Connection;
+import io.minikafka.common.rpc.Futures;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -109,7 +110,7 @@ final class Sender {
         List<CompletableFuture<Void>> done = new ArrayList<>();
         active.forEach(partition -> done.addAll(partition.beginFlush()));
         accumulator.wakeSender();
-        return CompletableFuture.allOf(done.toArray(new CompletableFuture<?>[0]));
+        return Futures.allOf(done);
     }
 
     /** Fails the records that are not in flight. */

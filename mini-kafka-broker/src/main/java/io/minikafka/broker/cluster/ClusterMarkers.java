@@ -8,6 +8,7 @@ import io.minikafka.common.api.PartitionOutcomes;
 import io.minikafka.common.api.WriteTxnMarkers;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.RpcError;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -67,11 +68,9 @@ record ClusterMarkers(PartitionLeaders leaders, Peers peers, MarkerWriter own) i
         Map<TransactionPartition, CompletableFuture<Void>> writes = new HashMap<>();
         for (int i = 0; i < partitions.size(); i++) {
             int index = i;
-            writes.put(partitions.get(i), answer.thenAccept(outcomes -> {
-                outcomes.partitions.get(index).error.ifPresent(error -> {
-                    throw error.exception();
-                });
-            }));
+            writes.put(
+                    partitions.get(i),
+                    answer.thenAccept(outcomes -> RpcError.throwIf(outcomes.partitions.get(index).error)));
         }
         return writes;
     }

@@ -7,6 +7,7 @@ import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.AlterOffsets;
 import io.minikafka.common.api.ListOffsets;
+import io.minikafka.common.rpc.RpcError;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -50,9 +51,7 @@ public record ClusterOffsets(PartitionLeaders leaders, Peers peers) implements L
         return peers.ask(leader, new ListOffsets.Request(IsolationLevel.READ_UNCOMMITTED, List.of(element)), TIMEOUT)
                 .thenApply(result -> {
                     ListOffsets.Found found = result.partitions.get(0);
-                    found.error.ifPresent(error -> {
-                        throw error.exception();
-                    });
+                    RpcError.throwIf(found.error);
                     return found;
                 });
     }

@@ -28,6 +28,7 @@ import io.minikafka.common.api.RegisterBroker;
 import io.minikafka.common.api.RemoveBroker;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.Futures;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.rpc.RpcError;
@@ -339,8 +340,7 @@ public final class ClusterRequests {
                 .map(answer -> answer.handle((decided, failure) ->
                         Optional.ofNullable(failure).map(cause -> RpcError.of(BrokerException.of(cause)))))
                 .toList();
-        return CompletableFuture.allOf(answers.toArray(new CompletableFuture<?>[0]))
-                .thenApply(done -> answers.stream().map(CompletableFuture::join).toList());
+        return Futures.results(answers);
     }
 
     private static PartitionOutcomes outcomes(List<TopicPartition> partitions, List<Optional<RpcError>> errors) {

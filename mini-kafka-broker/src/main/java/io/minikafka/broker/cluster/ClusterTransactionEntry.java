@@ -21,6 +21,7 @@ import io.minikafka.common.api.ListTransactions;
 import io.minikafka.common.api.TransactionalProducer;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.Futures;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -76,22 +77,19 @@ record ClusterTransactionEntry(PartitionLeaders leaders, Peers peers, Transactio
         int count = leaders.partitionCount(TopicNames.TRANSACTION_STATE);
         List<CompletableFuture<CoordinatorAnswer>> answers =
                 coordinators().stream().map(id -> ask(id, open)).toList();
-        return CompletableFuture.allOf(answers.toArray(new CompletableFuture<?>[0]))
-                .thenApply(all -> {
-                    List<CoordinatorAnswer> given =
-                            answers.stream().map(CompletableFuture::join).toList();
-                    long served = given.stream()
-                            .flatMap(answer -> answer.partitions().stream())
-                            .distinct()
-                            .count();
-                    if (served < count) {
-                        throw new BrokerException(
-                                ErrorCode.COORDINATOR_NOT_AVAILABLE,
-                                "only " + served + " of " + count
-                                        + " partitions of __transaction_state have a coordinator now");
-                    }
-                    return CoordinatorAnswer.marker(given, open);
-                });
+        return Futures.results(answers).thenApply(given -> {
+            long served = given.stream()
+                    .flatMap(answer -> answer.partitions().stream())
+                    .distinct()
+                    .count();
+            if (served < count) {
+                throw new BrokerException(
+                        ErrorCode.COORDINATOR_NOT_AVAILABLE,
+                        "only " + served + " of " + count
+                                + " partitions of __transaction_state have a coordinator now");
+            }
+            return CoordinatorAnswer.marker(given, open);
+        });
     }
 
     private Set<Integer> coordinators() {

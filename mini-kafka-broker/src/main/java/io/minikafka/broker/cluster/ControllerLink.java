@@ -7,6 +7,7 @@ import io.minikafka.common.api.ApiRequest;
 import io.minikafka.common.api.DescribeCluster;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.Futures;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -128,7 +129,7 @@ final class ControllerLink {
                             return (Void) null;
                         }))
                 .toList();
-        CompletableFuture.allOf(searches.toArray(new CompletableFuture<?>[0]))
+        Futures.allOf(searches)
                 .thenRun(() -> result.completeExceptionally(new BrokerException(
                         ErrorCode.COORDINATOR_NOT_AVAILABLE, "the cluster has no controller at the moment")));
         return result.thenApply(address -> {

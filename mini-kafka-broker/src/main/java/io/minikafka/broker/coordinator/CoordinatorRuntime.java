@@ -7,6 +7,7 @@ import io.minikafka.broker.overload.TwoLevelExecutor;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.Futures;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -125,7 +126,7 @@ public final class CoordinatorRuntime<S extends CoordinatorShard> {
                         .exceptionally(failure -> ignoreDeposed(number, BrokerException.of(failure))));
             }
         }
-        return CompletableFuture.allOf(all.toArray(new CompletableFuture<?>[0]));
+        return Futures.allOf(all);
     }
 
     private Void ignoreDeposed(int partition, BrokerException failure) {

@@ -2,6 +2,7 @@ package io.minikafka.broker.coordinator;
 
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.Futures;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -111,7 +112,7 @@ final class CoordinatorThread {
                     notYet.awaited().whenComplete((done, failed) -> attempt(call, false));
                     return;
                 }
-                CompletableFuture<Void> settled = failure == null ? settled(answer) : SETTLED;
+                CompletableFuture<Void> settled = failure == null ? Futures.guarded(answer.settled()) : SETTLED;
                 Runnable finish = () -> {
                     complete(call.future, result, failure, settled);
                     call.after.run();
@@ -136,27 +137,13 @@ final class CoordinatorThread {
         }
     }
 
-    private static CompletableFuture<Void> settled(Answer<?> answer) {
-        try {
-            return answer.settled().get();
-        } catch (Throwable t) { // errors too: nobody else would end the request
-            return CompletableFuture.failedFuture(t);
-        }
-    }
-
     private static <T> void complete(
             CompletableFuture<T> future, T result, Throwable failure, CompletableFuture<Void> settled) {
         if (failure != null) {
             future.completeExceptionally(failure);
             return;
         }
-        settled.whenComplete((nothing, notSettled) -> {
-            if (notSettled == null) {
-                future.complete(result);
-            } else {
-                future.completeExceptionally(notSettled);
-            }
-        });
+        settled.whenComplete((nothing, notSettled) -> Futures.complete(future, result, notSettled));
     }
 
     private void run(Executor turns, CompletableFuture<?> future, Runnable task) {

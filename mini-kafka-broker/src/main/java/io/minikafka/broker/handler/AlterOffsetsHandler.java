@@ -9,7 +9,6 @@ import io.minikafka.broker.group.offsets.LeaderOffsets;
 import io.minikafka.broker.group.offsets.OffsetMove;
 import io.minikafka.broker.log.segment.TimestampOffset;
 import io.minikafka.broker.records.OffsetSearch;
-import io.minikafka.broker.request.EachElement;
 import io.minikafka.broker.request.Exchange;
 import io.minikafka.broker.request.Handler;
 import io.minikafka.broker.request.Offload;
@@ -22,6 +21,8 @@ import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.api.AlterOffsets;
 import io.minikafka.common.api.AlterOffsets.Moved;
 import io.minikafka.common.api.OffsetTarget;
+import io.minikafka.common.rpc.Futures;
+import io.minikafka.common.rpc.RpcError;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -56,13 +57,13 @@ public record AlterOffsetsHandler(TopicRegistry topics, LeaderOffsets others, Gr
         while (moves.size() < request.partitions.size()) {
             moves.add(find(access, request.partitions.get(moves.size()), search));
         }
-        exchange.replyWith(CompletableFuture.allOf(moves.toArray(new CompletableFuture<?>[0]))
+        exchange.replyWith(Futures.allOf(moves)
                 .handle((found, failure) -> alter(access, request, moves))
                 .thenCompose(altered -> altered));
     }
 
     private CompletableFuture<OffsetMove> find(Access access, AlterOffsets.Partition asked, OffsetSearch search) {
-        return EachElement.attempt(() -> {
+        return Futures.attempt(() -> {
             access.require(AclOperation.READ, ResourceType.TOPIC, asked.partition.topic());
             return others.find(asked).orElseGet(() -> CompletableFuture.completedFuture(move(access, asked, search)));
         });
@@ -88,9 +89,7 @@ public record AlterOffsetsHandler(TopicRegistry topics, LeaderOffsets others, Gr
             return run.apply(request.dryRun);
         }
         return run.apply(true).thenCompose(planned -> {
-            planned.partitions.forEach(one -> one.error.ifPresent(error -> {
-                throw error.exception();
-            }));
+            planned.partitions.forEach(one -> RpcError.throwIf(one.error));
             return run.apply(false);
         });
     }

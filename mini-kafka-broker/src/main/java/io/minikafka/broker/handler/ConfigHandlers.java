@@ -21,6 +21,7 @@ import io.minikafka.common.api.DescribeConfigs;
 import io.minikafka.common.api.NamedOutcome;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.Futures;
 import io.minikafka.common.rpc.RpcError;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,7 +84,7 @@ public record ConfigHandlers(
         if (!broker.loggers) {
             return brokerChanges.alterConfigs(access, broker.id, broker.set, Set.copyOf(broker.unset), mode);
         }
-        return EachElement.attempt(() -> {
+        return Futures.attempt(() -> {
             levels.alter(access, broker, mode);
             return CompletableFuture.completedFuture(null);
         });

@@ -7,6 +7,7 @@ import io.minikafka.broker.topic.GroupChanges;
 import io.minikafka.broker.topic.GroupChanges.Permitted;
 import io.minikafka.common.api.AlterConfigs;
 import io.minikafka.common.api.NamedOutcome;
+import io.minikafka.common.rpc.Futures;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
@@ -30,7 +31,7 @@ record GroupAlterations(GroupChanges.Request changes, Client client) {
 
     private CompletableFuture<Checked> check(AlterConfigs.Topic group) {
         CompletableFuture<Permitted> command =
-                EachElement.attempt(() -> changes.prepare(group.name, group.set, Set.copyOf(group.unset)));
+                Futures.attempt(() -> changes.prepare(group.name, group.set, Set.copyOf(group.unset)));
         return command.handle((done, failure) -> new Checked(group.name, command));
     }
 

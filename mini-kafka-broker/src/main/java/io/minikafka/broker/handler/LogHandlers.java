@@ -15,6 +15,7 @@ import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.DeleteRecords;
 import io.minikafka.common.api.DescribeHolds;
 import io.minikafka.common.api.DescribeLogDirs;
+import io.minikafka.common.rpc.Futures;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -45,7 +46,7 @@ public record LogHandlers(RetentionManager retention, LogDirs logDirs, Partition
 
     private CompletableFuture<DeleteRecords.Deleted> deleteRecordsOf(Access access, DeleteRecords.Partition element) {
         String topic = element.partition.topic();
-        CompletableFuture<Long> deleted = EachElement.attempt(() -> {
+        CompletableFuture<Long> deleted = Futures.attempt(() -> {
             TopicNames.checkNotInternal(topic, topics.topicId(topic).orElse(""), "delete records of");
             return retention.deleteRecords(access, element.partition, element.topicId, element.offset);
         });

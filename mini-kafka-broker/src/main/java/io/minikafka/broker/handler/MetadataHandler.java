@@ -23,6 +23,7 @@ import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.Metadata;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.Futures;
 import io.minikafka.common.rpc.RpcError;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -89,8 +90,7 @@ public record MetadataHandler(
             exchange.reply(answer(request, exchange, Map.of()));
             return;
         }
-        CompletableFuture<Void> created =
-                CompletableFuture.allOf(creations.values().toArray(new CompletableFuture<?>[0]));
+        CompletableFuture<Void> created = Futures.allOf(creations.values());
         offload.replyWith(
                 exchange,
                 created.exceptionally(failure -> null), // the answer tells it

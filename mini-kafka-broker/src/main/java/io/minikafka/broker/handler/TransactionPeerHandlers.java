@@ -21,6 +21,7 @@ import io.minikafka.common.api.TopicIdPartition;
 import io.minikafka.common.api.WriteTxnMarkers;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.Futures;
 import io.minikafka.common.rpc.RpcError;
 import java.util.List;
 import java.util.Optional;
@@ -70,9 +71,7 @@ public record TransactionPeerHandlers(TransactionCoordinator coordinator, LocalP
                         .write(TransactionPartition.ofApi(partition), marker)
                         .handle((written, failure) -> outcome(partition, Optional.ofNullable(failure))))
                 .toList();
-        exchange.replyWith(CompletableFuture.allOf(writes.toArray(new CompletableFuture<?>[0]))
-                .thenApply(all -> new PartitionOutcomes(
-                        writes.stream().map(CompletableFuture::join).toList())));
+        exchange.replyWith(Futures.results(writes).thenApply(PartitionOutcomes::new));
     }
 
     /** This broker may not know a new topic yet. Only the coordinator may conclude that a topic was deleted. */

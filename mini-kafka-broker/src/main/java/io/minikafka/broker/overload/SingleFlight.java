@@ -1,5 +1,6 @@
 package io.minikafka.broker.overload;
 
+import io.minikafka.common.rpc.Futures;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -45,22 +46,10 @@ public final class SingleFlight<T> {
             busy = begun != null;
         }
         if (begun != null) {
-            compute().whenComplete((result, failure) -> {
+            Futures.guarded(computation).whenComplete((result, failure) -> {
                 beginNext();
-                if (failure == null) {
-                    begun.complete(result);
-                } else {
-                    begun.completeExceptionally(failure);
-                }
+                Futures.complete(begun, result, failure);
             });
-        }
-    }
-
-    private CompletableFuture<T> compute() {
-        try {
-            return computation.get();
-        } catch (Throwable t) { // errors too: nothing else would complete the future
-            return CompletableFuture.failedFuture(t);
         }
     }
 }

@@ -6,6 +6,7 @@ import io.minikafka.broker.topic.NotCachedException;
 import io.minikafka.broker.topic.NotLocalException;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.common.IsolationLevel;
+import io.minikafka.common.rpc.Futures;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -106,9 +107,7 @@ public final class PartitionReader implements AutoCloseable {
 
     /** Completes when the records are in the page cache that were left out because they were not. Empty if there are none. */
     Optional<CompletableFuture<Void>> loading() {
-        return loads.isEmpty()
-                ? Optional.empty()
-                : Optional.of(CompletableFuture.allOf(loads.toArray(CompletableFuture<?>[]::new)));
+        return loads.isEmpty() ? Optional.empty() : Optional.of(Futures.allOf(loads));
     }
 
     /** How many offsets the partitions have for this fetch, whether they were read or not. */

@@ -13,13 +13,13 @@ import io.minikafka.broker.topic.Safety;
 import io.minikafka.common.api.Produce;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.Futures;
 import io.netty.util.concurrent.Future;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future.State;
 import java.util.concurrent.TimeUnit;
@@ -63,11 +63,7 @@ public final class PartitionWrites implements WriteOrder.Writes {
 
     private record HandedOff(Partition partition, CompletableFuture<BatchWriter.Written> written) {
         BatchWriter.Written result() {
-            try {
-                return written.join(); // it is done
-            } catch (CompletionException e) {
-                throw e.getCause() instanceof RuntimeException cause ? cause : e;
-            }
+            return Futures.join(written); // it is done
         }
     }
 

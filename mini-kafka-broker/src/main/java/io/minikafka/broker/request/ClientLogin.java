@@ -7,6 +7,7 @@ import io.minikafka.broker.security.SaslConfig;
 import io.minikafka.broker.security.SaslLogin;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.Futures;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -96,7 +97,7 @@ public final class ClientLogin {
         next = null;
         checking = true;
         CompletableFuture<SaslLogin.Answer> result = new CompletableFuture<>();
-        check(login, token)
+        Futures.guarded(() -> login.next(token)) // whatever a token does, the client gets an answer
                 .whenComplete((answer, failure) -> client.onLoop(() -> {
                     checking = false;
                     if (failure != null) {
@@ -114,15 +115,6 @@ public final class ClientLogin {
                     }
                 }));
         return result;
-    }
-
-    /** Whatever a token does, the client gets an answer. */
-    private static CompletableFuture<SaslLogin.Answer> check(SaslLogin login, byte[] token) {
-        try {
-            return login.next(token);
-        } catch (Throwable t) {
-            return CompletableFuture.failedFuture(t);
-        }
     }
 
     /** A client may log in again, but answers to the requests of one user must not reach another one. */

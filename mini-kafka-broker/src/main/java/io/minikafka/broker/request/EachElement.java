@@ -2,12 +2,12 @@ package io.minikafka.broker.request;
 
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.Futures;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
  * Offload in steps: serves the elements of a request in windows, usually of a hundred. All at once, they would fill the queue of the
@@ -35,15 +35,6 @@ public final class EachElement {
         return from(0, window, elements, client::isOpen, action, new ArrayList<>());
     }
 
-    /** Starts the work for one element. A refusal that it throws fails the future, and not the whole request. */
-    public static <R> CompletableFuture<R> attempt(Supplier<CompletableFuture<R>> work) {
-        try {
-            return work.get();
-        } catch (BrokerException e) {
-            return CompletableFuture.failedFuture(e);
-        }
-    }
-
     private static <T, R> CompletableFuture<List<R>> from(
             int first,
             int atOnce,
@@ -59,8 +50,8 @@ public final class EachElement {
             int end = Math.min(begin + atOnce, elements.size());
             List<CompletableFuture<R>> started =
                     elements.subList(begin, end).stream().map(action).toList();
-            CompletableFuture<Void> done = CompletableFuture.allOf(started.toArray(new CompletableFuture<?>[0]))
-                    .thenRun(() -> started.forEach(one -> results.add(one.join())));
+            CompletableFuture<Void> done =
+                    Futures.allOf(started).thenRun(() -> started.forEach(one -> results.add(one.join())));
             if (!done.isDone() || done.isCompletedExceptionally()) {
                 return done.thenCompose(added -> from(end, atOnce, elements, isWanted, action, results));
             }

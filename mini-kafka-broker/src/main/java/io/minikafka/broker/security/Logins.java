@@ -4,6 +4,7 @@ import io.minikafka.common.acl.Acl;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.error.ErrorDetail;
+import io.minikafka.common.rpc.Futures;
 import io.minikafka.common.sasl.ScramMechanism;
 import io.netty.channel.Channel;
 import io.netty.util.concurrent.EventExecutor;
@@ -191,12 +192,10 @@ public final class Logins {
     }
 
     private CompletableFuture<?> end(Logouts.Session session) {
-        try {
+        return Futures.attempt(() -> {
             logoutLimit.count(session.user(), clock.millis());
             return logouts.apply(new SecurityChange.LogOut(session));
-        } catch (BrokerException e) {
-            return CompletableFuture.failedFuture(e);
-        }
+        });
     }
 
     /** The name of that cookie. */

@@ -8,6 +8,7 @@ import io.minikafka.common.api.ListPositions;
 import io.minikafka.common.api.TopicIdPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.Futures;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Future;
 import java.time.Duration;
@@ -106,7 +107,7 @@ public final class HoldFinder {
                 .stream()
                 .map(led -> coordinators.ask(led.getKey(), new ListPositions.Request(led.getValue(), asked)))
                 .toList();
-        CompletableFuture<Void> all = CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new));
+        CompletableFuture<Void> all = Futures.allOf(answers);
         Future<?> timer = cleaner.schedule(
                 () -> all.completeExceptionally(BrokerException.ofElement(
                         ErrorCode.REQUEST_TIMED_OUT, "no answer after " + TIMEOUT.toSeconds() + " s")),

@@ -13,6 +13,7 @@ import io.minikafka.common.api.DeleteRecords;
 import io.minikafka.common.api.DescribeHolds;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.Futures;
 import io.minikafka.common.rpc.RpcError;
 import io.netty.util.concurrent.EventExecutor;
 import java.time.Duration;
@@ -152,7 +153,7 @@ public final class RetentionManager {
                                         () -> guarded(partition, delete), deletions.of(partition.id())));
                             }
                         }))
-                .thenCompose(found -> CompletableFuture.allOf(begun.toArray(CompletableFuture<?>[]::new)))
+                .thenCompose(found -> Futures.allOf(begun))
                 .thenComposeAsync(
                         done -> withHolds(partitions.subList(some.size(), partitions.size()), isDue, deletion),
                         cleaner);

@@ -18,6 +18,7 @@ import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.config.Settings;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.Futures;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -75,7 +76,7 @@ public final class TopicChanges {
      */
     public CompletableFuture<Void> createPartitions(
             Access access, String name, int partitions, List<List<Integer>> replicas, Mode mode) {
-        try {
+        return Futures.attempt(() -> {
             access.require(AclOperation.ALTER, ResourceType.TOPIC, name);
             String topicId =
                     metadata.image().topic(name).map(TopicImage::topicId).orElse(TopicNames.SCHEMAS_ID);
@@ -90,9 +91,7 @@ public final class TopicChanges {
             return mode == Mode.VALIDATE
                     ? metadata.check(image -> command).thenApply(image -> null)
                     : metadata.submit(command).thenCompose(image -> checkServed(name, partitions));
-        } catch (BrokerException e) {
-            return CompletableFuture.failedFuture(e);
-        }
+        });
     }
 
     private static void requireAllowed(String name, int partitions) {

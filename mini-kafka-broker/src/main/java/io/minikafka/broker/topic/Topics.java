@@ -22,6 +22,7 @@ import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.Futures;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
@@ -92,13 +93,11 @@ public final class Topics {
 
     /** Returns the topic that {@link #create} would make, or fails as it would. */
     public CompletableFuture<TopicImage> check(Access access, Spec spec) {
-        try {
+        return Futures.attempt(() -> {
             requireCreate(access, spec.name());
             return metadata.check(image -> creation(spec, UnaryOperator.identity()))
                     .thenApply(image -> image.existing(spec.name()));
-        } catch (BrokerException e) {
-            return CompletableFuture.failedFuture(e);
-        }
+        });
     }
 
     private static void requireCreate(Access access, String topic) {
@@ -175,12 +174,10 @@ public final class Topics {
 
     /** Creates a topic. Clients can use it when the future completes. Fails with a {@link BrokerException}. */
     public CompletableFuture<TopicImage> create(Access access, Spec spec) {
-        try {
+        return Futures.attempt(() -> {
             requireCreate(access, spec.name());
             return create(spec, UnaryOperator.identity());
-        } catch (BrokerException e) {
-            return CompletableFuture.failedFuture(e);
-        }
+        });
     }
 
     /** Creates the topic into which a mirror copies, as {@link #create} does. */
@@ -257,7 +254,7 @@ public final class Topics {
 
     /** Deletes a topic with its records, unless it has another id. Fails with a {@link BrokerException}. */
     public CompletableFuture<Void> delete(Access access, String name, Optional<String> topicId) {
-        try {
+        return Futures.attempt(() -> {
             String known = idForDeletion(access, name);
             if (!known.isEmpty() && !topicId.orElse(known).equals(known)) {
                 throw BrokerException.ofElement(
@@ -265,22 +262,18 @@ public final class Topics {
             }
             return metadata.submit(new MetadataCommand.DeleteTopic(name, topicId.orElse(known)))
                     .thenApply(image -> null);
-        } catch (BrokerException e) {
-            return CompletableFuture.failedFuture(e);
-        }
+        });
     }
 
     /** Fails as {@link #delete} would at this broker, and changes nothing. */
     public CompletableFuture<Void> validateDeletion(Access access, String name) {
-        try {
+        return Futures.attempt(() -> {
             idForDeletion(access, name);
             if (metadata.image().topic(name).isEmpty()) {
                 throw BrokerException.ofElement(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "there is no topic " + name);
             }
             return CompletableFuture.completedFuture(null);
-        } catch (BrokerException e) {
-            return CompletableFuture.failedFuture(e);
-        }
+        });
     }
 
     /** Throws if the client may not delete the topic. The id is empty if this broker does not know the topic. */

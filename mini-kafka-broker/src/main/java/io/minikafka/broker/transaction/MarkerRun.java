@@ -3,6 +3,7 @@ package io.minikafka.broker.transaction;
 import io.minikafka.broker.log.producer.TransactionMarker;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.Futures;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -87,7 +88,7 @@ final class MarkerRun {
         }
         Map<TransactionPartition, CompletableFuture<Void>> writes =
                 context.markers().write(next, marker);
-        CompletableFuture<Void> all = CompletableFuture.allOf(writes.values().toArray(new CompletableFuture<?>[0]));
+        CompletableFuture<Void> all = Futures.allOf(writes.values());
         if (unsent.isEmpty()) {
             sent.run();
         }

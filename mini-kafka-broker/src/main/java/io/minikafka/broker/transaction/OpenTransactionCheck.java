@@ -5,6 +5,7 @@ import io.minikafka.broker.log.segment.OpenTransaction;
 import io.minikafka.broker.stats.TransactionStats;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.Futures;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -52,7 +53,7 @@ public record OpenTransactionCheck(TransactionEntry coordinators, TransactionSta
                     .thenCompose(marker -> end(open, marker));
             checks.add(previous);
         }
-        return CompletableFuture.allOf(checks.toArray(new CompletableFuture<?>[0]))
+        return Futures.allOf(checks)
                 .thenApply(done ->
                         checks.stream().mapToInt(CompletableFuture::join).sum());
     }

@@ -3,6 +3,7 @@ package io.minikafka.cli.setup;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.common.rpc.Futures;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -78,8 +79,7 @@ final class Batches<T> {
             size = 1; // until the element is found that causes it
             return;
         }
-        session.get(CompletableFuture.allOf(sent.toArray(CompletableFuture<?>[]::new))
-                .exceptionally(failure -> null));
+        session.get(Futures.allOf(sent).exceptionally(failure -> null));
         outcomes.addAll(sent);
         double growth = session.timeout.toMillis() * 1e6 / 5 / (System.nanoTime() - startNanos);
         size = (int) Math.max(1, Math.min(most, size * Math.min(10, growth)));

@@ -16,6 +16,7 @@ import io.minikafka.common.api.ApiRequest;
 import io.minikafka.common.api.NodeRole;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.Futures;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
 import io.netty.buffer.ByteBufUtil;
@@ -73,12 +74,11 @@ public record Brokers(
                                 .handle((answer, failure) -> answer(id, answer, failure, isRunning)));
             }
         }
-        return CompletableFuture.allOf(answers.values().toArray(new CompletableFuture<?>[0]))
-                .thenApply(done -> {
-                    Map<Integer, JsonObject> all = new TreeMap<>();
-                    answers.forEach((id, answer) -> answer.join().ifPresent(result -> all.put(id, result)));
-                    return all;
-                });
+        return Futures.allOf(answers.values()).thenApply(done -> {
+            Map<Integer, JsonObject> all = new TreeMap<>();
+            answers.forEach((id, answer) -> answer.join().ifPresent(result -> all.put(id, result)));
+            return all;
+        });
     }
 
     /** Asks each of the other brokers that can have partitions. The answer of one that does not run is a failure. */

@@ -3,6 +3,7 @@ package io.minikafka.broker.cluster.forward;
 import io.minikafka.broker.request.Client;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.rpc.Futures;
 import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.rpc.RpcError;
 import java.util.ArrayList;
@@ -86,12 +87,11 @@ final class Split<E> {
 
     /** The same from parts that were asked for. */
     CompletableFuture<JsonObject> whole(List<CompletableFuture<Part>> parts) {
-        return CompletableFuture.allOf(parts.toArray(new CompletableFuture<?>[0]))
-                .thenApply(done -> {
-                    JsonObject[] all = new JsonObject[elements.size()];
-                    parts.forEach(part -> put(part.join(), all));
-                    return result(all);
-                });
+        return Futures.allOf(parts).thenApply(done -> {
+            JsonObject[] all = new JsonObject[elements.size()];
+            parts.forEach(part -> put(part.join(), all));
+            return result(all);
+        });
     }
 
     /** {@code result} with the elements of {@code part} instead of its own. */

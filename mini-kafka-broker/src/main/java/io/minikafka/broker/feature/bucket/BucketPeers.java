@@ -13,6 +13,7 @@ import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.BucketStep;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.Futures;
 import io.minikafka.common.rpc.JsonObject;
 import java.time.Duration;
 import java.util.List;
@@ -136,9 +137,8 @@ public final class BucketPeers {
     public CompletableFuture<List<String>> otherUrls() {
         List<CompletableFuture<Optional<String>>> all =
                 participants().stream().map(this::compareUrl).toList();
-        return CompletableFuture.allOf(all.toArray(new CompletableFuture<?>[0]))
-                .thenApply(
-                        done -> all.stream().flatMap(one -> one.join().stream()).toList());
+        return Futures.results(all)
+                .thenApply(found -> found.stream().flatMap(Optional::stream).toList());
     }
 
     /** Completes with empty also if the broker does not respond. */

@@ -5,6 +5,7 @@ import io.minikafka.broker.feature.bucket.core.Failures;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.Safety;
 import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.rpc.Futures;
 import io.minikafka.common.rpc.JsonObject;
 import java.time.Duration;
 import java.util.List;
@@ -80,9 +81,9 @@ record PendingCommits(FeatureContext broker, BucketPeers peers) {
     }
 
     private static CompletableFuture<List<String>> merge(List<CompletableFuture<List<String>>> all) {
-        return CompletableFuture.allOf(all.toArray(new CompletableFuture<?>[0]))
-                .thenApply(done -> all.stream()
-                        .flatMap(one -> one.join().stream())
+        return Futures.results(all)
+                .thenApply(lists -> lists.stream()
+                        .flatMap(List::stream)
                         .sorted()
                         .limit(MAX_NAMED)
                         .toList());

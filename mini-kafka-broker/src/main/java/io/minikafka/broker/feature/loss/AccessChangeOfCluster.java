@@ -7,6 +7,7 @@ import io.minikafka.broker.security.AffectedUsers;
 import io.minikafka.common.acl.AclPermission;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.CheckAccessChange;
+import io.minikafka.common.rpc.Futures;
 import io.minikafka.common.rpc.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,19 +51,17 @@ record AccessChangeOfCluster(Brokers brokers, JsonObject params, boolean allowsW
         Map<Integer, CompletableFuture<Optional<List<CheckAccessChange.Affected>>>> parts = new TreeMap<>();
         others.forEach((id, answer) ->
                 parts.put(id, answer.handle((part, failure) -> failure == null ? part.affected : Optional.empty())));
-        return CompletableFuture.allOf(parts.values().toArray(new CompletableFuture<?>[0]))
-                .thenApply(done -> {
-                    List<CheckAccessChange.Affected> all = new ArrayList<>(own.affected.orElseThrow());
-                    List<String> missing = new ArrayList<>();
-                    parts.forEach((id, part) -> part.join()
-                            .ifPresentOrElse(
-                                    all::addAll,
-                                    () -> missing.add(
-                                            "broker " + id + " does not say which of its clients lose access")));
-                    return AffectedUsers.result(own.risks, all, missing)
-                            .withGrants(own.grants)
-                            .withLost(own.lost)
-                            .withAcls(own.acls);
-                });
+        return Futures.allOf(parts.values()).thenApply(done -> {
+            List<CheckAccessChange.Affected> all = new ArrayList<>(own.affected.orElseThrow());
+            List<String> missing = new ArrayList<>();
+            parts.forEach((id, part) -> part.join()
+                    .ifPresentOrElse(
+                            all::addAll,
+                            () -> missing.add("broker " + id + " does not say which of its clients lose access")));
+            return AffectedUsers.result(own.risks, all, missing)
+                    .withGrants(own.grants)
+                    .withLost(own.lost)
+                    .withAcls(own.acls);
+        });
     }
 }

@@ -5,6 +5,7 @@ import io.minikafka.broker.metadata.MirrorCommand;
 import io.minikafka.broker.metadata.MirrorImage;
 import io.minikafka.broker.metadata.TopicMirror;
 import io.minikafka.common.mirror.MirrorState;
+import io.minikafka.common.rpc.Futures;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -76,7 +77,7 @@ final class Bookkeeping {
         }
         if (!stores.isEmpty()) {
             isStoring = true;
-            CompletableFuture.allOf(stores.toArray(CompletableFuture<?>[]::new))
+            Futures.allOf(stores)
                     .whenCompleteAsync(
                             (done, failure) -> {
                                 isStoring = false;

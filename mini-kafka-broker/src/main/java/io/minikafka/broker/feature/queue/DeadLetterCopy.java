@@ -17,6 +17,7 @@ import io.minikafka.common.record.KeyHash;
 import io.minikafka.common.record.RecordBatch;
 import io.minikafka.common.record.RecordBatchBuilder;
 import io.minikafka.common.record.RecordCursor;
+import io.minikafka.common.rpc.Futures;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -116,9 +117,7 @@ final class DeadLetterCopy {
                 end(rest.remove(), Optional.of(BrokerException.of(e)));
             }
         } while (hasRoom() && System.nanoTime() - startNanos < STEP_NANOS);
-        List<CompletableFuture<Outcome>> all = List.copyOf(begun.values());
-        return CompletableFuture.allOf(all.toArray(new CompletableFuture<?>[0]))
-                .thenApply(done -> all.stream().map(CompletableFuture::join).toList());
+        return Futures.results(List.copyOf(begun.values()));
     }
 
     private boolean hasRoom() {

@@ -7,6 +7,7 @@ import io.minikafka.broker.feature.queue.group.QueueStore;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.common.QueueLimit;
 import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.rpc.Futures;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -119,21 +120,20 @@ final class RefusedLoads {
                 .map(one ->
                         writeOf(one).thenApply(write -> new QueueStore.Write(one.log.id(), write, Optional.of(report))))
                 .toList();
-        return CompletableFuture.allOf(prepared.toArray(new CompletableFuture<?>[0]))
-                .thenCompose(loaded -> {
-                    List<QueueStore.Write> writes =
-                            prepared.stream().map(CompletableFuture::join).toList();
-                    return group.context.store().write(group.id, writes).thenApply(written -> {
-                        List<Optional<QueueWrite>> stored = new ArrayList<>();
-                        for (int i = 0; i < writes.size(); i++) {
-                            stored.add(
-                                    written.stored().get(i)
-                                            ? Optional.of(writes.get(i).write())
-                                            : Optional.empty());
-                        }
-                        return stored;
-                    });
-                });
+        return Futures.results(prepared)
+                .thenCompose(writes -> group.context
+                        .store()
+                        .write(group.id, writes)
+                        .thenApply(written -> {
+                            List<Optional<QueueWrite>> stored = new ArrayList<>();
+                            for (int i = 0; i < writes.size(); i++) {
+                                stored.add(
+                                        written.stored().get(i)
+                                                ? Optional.of(writes.get(i).write())
+                                                : Optional.empty());
+                            }
+                            return stored;
+                        }));
     }
 
     /**

@@ -11,6 +11,7 @@ import io.minikafka.common.formats.FormatException;
 import io.minikafka.common.formats.ParsedSchema;
 import io.minikafka.common.formats.SchemaId;
 import io.minikafka.common.formats.WireFormat;
+import io.minikafka.common.rpc.Futures;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -110,7 +111,7 @@ public record RecordCodec(SchemaLookup lookup, FormatsThread formats) {
                         .flatMap(Optional::stream)
                         .forEach(framed -> schemas.computeIfAbsent(framed.schema, id -> lookup.known(access, id)));
             }
-            return CompletableFuture.allOf(schemas.values().toArray(new CompletableFuture<?>[0]));
+            return Futures.allOf(schemas.values());
         }
 
         DecodeRecords.Decoded decode(JsonRecord record) {

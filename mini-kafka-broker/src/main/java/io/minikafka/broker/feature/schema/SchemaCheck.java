@@ -12,6 +12,7 @@ import io.minikafka.common.formats.SchemaId;
 import io.minikafka.common.formats.WireFormat;
 import io.minikafka.common.record.Header;
 import io.minikafka.common.record.RecordCursor;
+import io.minikafka.common.rpc.Futures;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -87,7 +88,7 @@ final class SchemaCheck implements RecordCheck {
         if (!undecided) {
             return Optional.empty();
         }
-        CompletableFuture<?> answered = CompletableFuture.allOf(questions.toArray(CompletableFuture<?>[]::new));
+        CompletableFuture<?> answered = Futures.allOf(questions);
         questions.clear();
         undecided = false;
         return Optional.of(answered);

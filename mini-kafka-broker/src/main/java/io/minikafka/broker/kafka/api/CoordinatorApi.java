@@ -8,6 +8,7 @@ import io.minikafka.common.api.FindCoordinator;
 import io.minikafka.common.api.InitProducerId;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.Futures;
 import io.minikafka.wire.message.FindCoordinatorRequest;
 import io.minikafka.wire.message.FindCoordinatorResponse;
 import io.minikafka.wire.message.FindCoordinatorResponse.Coordinator;
@@ -67,10 +68,9 @@ record CoordinatorApi(CoordinatorFinder finder) {
                                 ? coordinator(key, found)
                                 : none(key, call, BrokerException.of(failure))))
                 .toList();
-        call.replyWith(CompletableFuture.allOf(coordinators.toArray(new CompletableFuture<?>[0])), all -> {
+        call.replyWith(Futures.results(coordinators), all -> {
             FindCoordinatorResponse answer = new FindCoordinatorResponse();
-            answer.coordinators =
-                    coordinators.stream().map(CompletableFuture::join).toList();
+            answer.coordinators = all;
             return answer;
         });
     }

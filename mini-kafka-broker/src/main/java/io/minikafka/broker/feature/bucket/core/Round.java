@@ -2,6 +2,7 @@ package io.minikafka.broker.feature.bucket.core;
 
 import io.minikafka.broker.feature.bucket.core.Step.Kind;
 import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.rpc.Futures;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -47,8 +48,7 @@ final class Round {
     static List<StepResult> askAll(Brokers brokers, Set<Integer> running, Step step) {
         List<CompletableFuture<StepResult>> results =
                 running.stream().map(broker -> brokers.ask(broker, step)).toList();
-        Failures.await(CompletableFuture.allOf(results.toArray(new CompletableFuture<?>[0])));
-        return results.stream().map(CompletableFuture::join).toList();
+        return Failures.await(Futures.results(results));
     }
 
     private List<StepResult> take(Kind kind) {

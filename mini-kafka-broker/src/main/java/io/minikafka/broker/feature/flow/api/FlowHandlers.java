@@ -21,6 +21,7 @@ import io.minikafka.common.api.DescribeThroughput;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.mirror.MirrorDescription;
+import io.minikafka.common.rpc.Futures;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -104,7 +105,7 @@ public record FlowHandlers(FeatureContext broker, Optional<Forwarder> cluster, F
         Map<Integer, CompletableFuture<R>> parts = new TreeMap<>();
         cluster.ifPresent(all -> all.brokers().askOthers(client, request).forEach(parts::put));
         parts.put(broker.config().brokerId(), own);
-        return CompletableFuture.allOf(parts.values().toArray(new CompletableFuture<?>[0]))
+        return Futures.allOf(parts.values())
                 .exceptionally(anyFailure -> null)
                 .thenCombine(own, (done, _) -> Sums.Parts.of(parts, missing));
     }

@@ -13,6 +13,7 @@ import io.minikafka.common.api.Acknowledge;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.Futures;
 import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.rpc.RpcError;
 import java.util.ArrayList;
@@ -112,10 +113,7 @@ public final class QueueRouting {
                 : Optional.of((client, waits) -> {
                     List<CompletableFuture<Acknowledge.Result>> parts = new ArrayList<>();
                     byLeader.forEach((leader, own) -> parts.add(ask(client, leader, request.part(own))));
-                    return CompletableFuture.allOf(parts.toArray(new CompletableFuture<?>[0]))
-                            .thenApply(done -> merged(
-                                    request,
-                                    parts.stream().map(CompletableFuture::join).toList()));
+                    return Futures.results(parts).thenApply(results -> merged(request, results));
                 });
     }
 
