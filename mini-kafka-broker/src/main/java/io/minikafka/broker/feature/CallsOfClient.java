@@ -3,6 +3,7 @@ package io.minikafka.broker.feature;
 import io.minikafka.broker.cluster.forward.Brokers;
 import io.minikafka.broker.cluster.forward.Forwarder;
 import io.minikafka.broker.log.LogRegion;
+import io.minikafka.broker.overload.Busy;
 import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.Forwarding;
@@ -50,8 +51,7 @@ public record CallsOfClient(Client client, Dispatcher dispatcher, Optional<Forwa
         try {
             return CompletableFuture.supplyAsync(work, thread);
         } catch (RejectedExecutionException e) {
-            throw new BrokerException(
-                    ErrorCode.COORDINATOR_NOT_AVAILABLE, "too many requests for this at once, or the broker stops", e);
+            throw Busy.with("requests for this", e);
         }
     }
 

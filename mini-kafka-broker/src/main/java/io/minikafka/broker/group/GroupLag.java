@@ -2,13 +2,12 @@ package io.minikafka.broker.group;
 
 import io.minikafka.broker.group.verdict.GroupActivity;
 import io.minikafka.broker.group.verdict.GroupVerdicts;
+import io.minikafka.broker.overload.Busy;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.DescribeGroups;
 import io.minikafka.common.api.DescribeLag;
 import io.minikafka.common.api.PartitionLag;
-import io.minikafka.common.error.BrokerException;
-import io.minikafka.common.error.ErrorCode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -18,7 +17,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -155,14 +153,7 @@ public final class GroupLag {
     }
 
     private <T> CompletableFuture<T> onReader(Supplier<T> task) {
-        try {
-            return CompletableFuture.supplyAsync(task, reader);
-        } catch (RejectedExecutionException e) {
-            return CompletableFuture.failedFuture(new BrokerException(
-                    ErrorCode.COORDINATOR_NOT_AVAILABLE,
-                    "too many requests for groups at once, or the broker stops",
-                    e));
-        }
+        return Busy.supplyOrRefuse("requests for groups", task, reader);
     }
 
     private List<PartitionLag> withTimes(List<PartitionLag> partitions) {

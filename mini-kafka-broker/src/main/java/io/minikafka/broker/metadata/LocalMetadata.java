@@ -1,5 +1,6 @@
 package io.minikafka.broker.metadata;
 
+import io.minikafka.broker.overload.Busy;
 import io.minikafka.broker.security.SecurityChange;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.TopicPartition;
@@ -213,8 +214,7 @@ public final class LocalMetadata implements MetadataStore {
     }
 
     private static BrokerException busy(Throwable cause) {
-        return new BrokerException(
-                ErrorCode.COORDINATOR_NOT_AVAILABLE, "too many metadata changes at once, or the broker stops", cause);
+        return Busy.with("metadata changes", cause);
     }
 
     private void add(Change change) {

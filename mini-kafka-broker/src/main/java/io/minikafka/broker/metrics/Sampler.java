@@ -3,10 +3,9 @@ package io.minikafka.broker.metrics;
 import io.minikafka.broker.clock.TimerClock;
 import io.minikafka.broker.group.GroupObservation;
 import io.minikafka.broker.health.PeriodicTasks;
+import io.minikafka.broker.overload.Busy;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.common.api.DescribeHistory;
-import io.minikafka.common.error.BrokerException;
-import io.minikafka.common.error.ErrorCode;
 import io.netty.util.concurrent.EventExecutor;
 import java.time.Duration;
 import java.util.List;
@@ -102,8 +101,7 @@ public final class Sampler {
                     .thenCompose(sampled -> sampled)
                     .thenApplyAsync(sampled -> question.get(), view);
         } catch (RejectedExecutionException e) {
-            return CompletableFuture.failedFuture(new BrokerException(
-                    ErrorCode.COORDINATOR_NOT_AVAILABLE, "too many requests for this at once, or the broker stops", e));
+            return CompletableFuture.failedFuture(Busy.with("requests for this", e));
         }
     }
 

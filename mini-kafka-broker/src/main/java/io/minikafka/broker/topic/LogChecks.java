@@ -5,6 +5,7 @@ import io.minikafka.broker.log.recovery.Damage;
 import io.minikafka.broker.log.recovery.LogCheck;
 import io.minikafka.broker.log.segment.LogView;
 import io.minikafka.broker.log.segment.SegmentFiles;
+import io.minikafka.broker.overload.Busy;
 import io.minikafka.common.api.CheckLog;
 import io.minikafka.common.api.DamagedOffsets;
 import io.minikafka.common.api.DescribeDamage;
@@ -28,8 +29,7 @@ public record LogChecks(TopicRegistry registry, Executor cleaner, LongAdder chec
         try {
             return CompletableFuture.supplyAsync(() -> step(request), cleaner);
         } catch (RejectedExecutionException e) {
-            throw new BrokerException(
-                    ErrorCode.COORDINATOR_NOT_AVAILABLE, "too many checks at once, or the broker stops", e);
+            throw Busy.with("checks", e);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.minikafka.broker.topic;
 
+import io.minikafka.broker.overload.Busy;
 import io.minikafka.broker.overload.SingleFlight;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.storage.FileSystem;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -53,7 +53,7 @@ public final class LogDirs {
         this.files = files;
         this.folder = folder;
         this.warnings = warnings;
-        this.disk = new SingleFlight<>(() -> readDisk(executor));
+        this.disk = new SingleFlight<>(() -> Busy.supplyOrRefuse("requests for this", this::readDisk, executor));
     }
 
     /**
@@ -64,15 +64,6 @@ public final class LogDirs {
     public CompletableFuture<DiskSpace> disk(Access access) {
         access.requireCluster(AclOperation.DESCRIBE);
         return disk.get();
-    }
-
-    private CompletableFuture<DiskSpace> readDisk(Executor executor) {
-        try {
-            return CompletableFuture.supplyAsync(this::readDisk, executor);
-        } catch (RejectedExecutionException e) {
-            return CompletableFuture.failedFuture(new BrokerException(
-                    ErrorCode.COORDINATOR_NOT_AVAILABLE, "too many requests for this at once, or the broker stops", e));
-        }
     }
 
     private DiskSpace readDisk() {

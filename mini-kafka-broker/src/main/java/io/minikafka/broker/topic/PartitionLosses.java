@@ -2,6 +2,7 @@ package io.minikafka.broker.topic;
 
 import io.minikafka.broker.log.loss.Loss;
 import io.minikafka.broker.log.recovery.Gap;
+import io.minikafka.broker.overload.Busy;
 import io.minikafka.broker.storage.SideBySide;
 import io.minikafka.common.api.DismissLosses;
 import io.minikafka.common.api.LostOffsets;
@@ -14,7 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.Stream;
 
 /**
@@ -55,12 +55,7 @@ public record PartitionLosses(int brokerId, TopicRegistry registry, Executor exe
                         ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "topic " + topic + " does not exist"));
             }
         }
-        try {
-            return CompletableFuture.supplyAsync(() -> dismiss(request.topics.map(HashSet::new)), executor);
-        } catch (RejectedExecutionException e) {
-            return CompletableFuture.failedFuture(new BrokerException(
-                    ErrorCode.COORDINATOR_NOT_AVAILABLE, "too many requests for this at once, or the broker stops", e));
-        }
+        return Busy.supplyOrRefuse("requests for this", () -> dismiss(request.topics.map(HashSet::new)), executor);
     }
 
     private DismissLosses.Result dismiss(Optional<Set<String>> topics) {

@@ -4,6 +4,7 @@ import io.minikafka.broker.health.PeriodicTasks;
 import io.minikafka.broker.log.segment.RetentionConfig;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.TopicImage;
+import io.minikafka.broker.overload.Busy;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.storage.SideBySide;
 import io.minikafka.common.TopicPartition;
@@ -213,8 +214,7 @@ public final class RetentionManager {
         } catch (BrokerException e) {
             return CompletableFuture.failedFuture(e);
         } catch (RejectedExecutionException e) {
-            return CompletableFuture.failedFuture(new BrokerException(
-                    ErrorCode.COORDINATOR_NOT_AVAILABLE, "too many deletions at once, or the broker stops", e));
+            return CompletableFuture.failedFuture(Busy.with("deletions", e));
         }
     }
 

@@ -2,13 +2,12 @@ package io.minikafka.broker.feature.queue;
 
 import io.minikafka.broker.cluster.Peers;
 import io.minikafka.broker.metadata.PartitionLeaders;
+import io.minikafka.broker.overload.Busy;
 import io.minikafka.broker.topic.config.GroupSettings;
 import io.minikafka.common.QueueCount;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.CountJobs;
 import io.minikafka.common.api.DescribeQueues;
-import io.minikafka.common.error.BrokerException;
-import io.minikafka.common.error.ErrorCode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -21,7 +20,6 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 
 /**
  * Corrects the description of queues. A coordinator counts each offset that no worker has reached as a ready job, so the partition
@@ -37,14 +35,7 @@ public record JobCounts(
 
     /** {@code countJobs}, for partitions that this broker leads. */
     public CompletableFuture<CountJobs.Result> count(CountJobs.Request request) {
-        try {
-            return CompletableFuture.supplyAsync(() -> scans.count(request), reader);
-        } catch (RejectedExecutionException e) {
-            return CompletableFuture.failedFuture(new BrokerException(
-                    ErrorCode.COORDINATOR_NOT_AVAILABLE,
-                    "too many requests for queues at once, or the broker stops",
-                    e));
-        }
+        return Busy.supplyOrRefuse("requests for queues", () -> scans.count(request), reader);
     }
 
     /** Never fails. */

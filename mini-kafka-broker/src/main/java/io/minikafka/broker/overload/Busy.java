@@ -1,0 +1,28 @@
+package io.minikafka.broker.overload;
+
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
+
+/** What a client is told when the queue of a thread is full or closed. The client may try again. */
+public final class Busy {
+    private Busy() {}
+
+    /** @param what the work that has filled the queue, such as "deletions" */
+    public static BrokerException with(String what, Throwable cause) {
+        return new BrokerException(
+                ErrorCode.COORDINATOR_NOT_AVAILABLE, "too many " + what + " at once, or the broker stops", cause);
+    }
+
+    /** Runs the task on the thread. If the thread rejects it, the future fails with this refusal. */
+    public static <T> CompletableFuture<T> supplyOrRefuse(String what, Supplier<T> task, Executor thread) {
+        try {
+            return CompletableFuture.supplyAsync(task, thread);
+        } catch (RejectedExecutionException e) {
+            return CompletableFuture.failedFuture(with(what, e));
+        }
+    }
+}
