@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.rpc.RpcCall;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
@@ -15,7 +14,7 @@ final class RawCall implements RpcCall<String> {
 
     RawCall(String method, String params) {
         this.method = method;
-        this.params = Json.readObject("params", new ByteArrayInputStream(params.getBytes(StandardCharsets.UTF_8)));
+        this.params = Json.readObject("params", params.getBytes(StandardCharsets.UTF_8));
     }
 
     @Override

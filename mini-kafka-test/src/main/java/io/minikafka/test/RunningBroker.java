@@ -13,7 +13,6 @@ import io.minikafka.common.http.HttpCall;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.test.log.BrokerLog;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
@@ -178,7 +177,7 @@ final class RunningBroker implements AutoCloseable {
                     new HttpCall(http, Optional.empty(), HTTP_TIMEOUT_MS).send(Optional.of(json), Integer.MAX_VALUE);
             return body.length == 0
                     ? JsonObject.EMPTY.with("message", String.valueOf(http.getResponseMessage()))
-                    : Json.readObject("response", new ByteArrayInputStream(body));
+                    : Json.readObject("response", body);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -22,7 +22,6 @@ import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
-import java.io.ByteArrayInputStream;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,10 +60,9 @@ final class GroupLoader {
 
     void accept(byte[] key, byte[] value) {
         try {
-            JsonObject name = Json.readObject("key", new ByteArrayInputStream(key));
+            JsonObject name = Json.readObject("key", key);
             String type = name.string("type");
-            Optional<JsonObject> content =
-                    Optional.ofNullable(value).map(bytes -> Json.readObject(type, new ByteArrayInputStream(bytes)));
+            Optional<JsonObject> content = Optional.ofNullable(value).map(bytes -> Json.readObject(type, bytes));
             LoadedGroup group = groups.computeIfAbsent(name.string("group"), id -> new LoadedGroup(id, memory));
             switch (type) {
                 case GroupRecords.OFFSET -> {

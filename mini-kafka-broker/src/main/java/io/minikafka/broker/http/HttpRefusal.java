@@ -47,8 +47,7 @@ public final class HttpRefusal extends RuntimeException {
     }
 
     public HttpAnswer answer() {
-        HttpAnswer answer = HttpAnswer.json(status, out -> {
-            out.writeStartObject();
+        HttpAnswer answer = HttpAnswer.json(status, Json.objectOf(out -> {
             out.writeObjectFieldStart("error");
             out.writeNumberField("status", status.code());
             out.writeStringField("message", getMessage());
@@ -56,8 +55,7 @@ public final class HttpRefusal extends RuntimeException {
                 out.writeStringField(detail.getKey().field(), detail.getValue());
             }
             out.writeEndObject();
-            out.writeEndObject();
-        });
+        }));
         headers.forEach(answer::with);
         return answer;
     }

@@ -138,12 +138,10 @@ public final class MetadataJson {
     }
 
     static byte[] bytes(SecurityImage security) throws IOException {
-        return bytes(out -> {
-            out.writeStartObject();
+        return bytes(Json.objectOf(out -> {
             out.writeNumberField("format", FORMAT);
             SecurityJson.writeFields(out, security);
-            out.writeEndObject();
-        });
+        }));
     }
 
     static byte[] bytes(Json.Writer value) throws IOException {

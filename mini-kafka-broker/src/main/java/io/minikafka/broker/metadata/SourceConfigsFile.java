@@ -2,6 +2,7 @@ package io.minikafka.broker.metadata;
 
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.api.Lists;
+import io.minikafka.common.rpc.Json;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -40,15 +41,13 @@ final class SourceConfigsFile {
             files.syncFolder(file.getParent());
             return;
         }
-        files.replace(file, MetadataJson.bytes(out -> {
-            out.writeStartObject();
+        files.replace(file, MetadataJson.bytes(Json.objectOf(out -> {
             out.writeNumberField("format", MetadataJson.FORMAT);
             out.writeObjectFieldStart("mirrors");
             for (Map.Entry<String, Map<String, String>> mirror : configs.entrySet()) {
                 Lists.writeTexts(out, mirror.getKey(), mirror.getValue());
             }
             out.writeEndObject();
-            out.writeEndObject();
-        }));
+        })));
     }
 }

@@ -146,7 +146,7 @@ public final class Audit {
                 () -> line("access", principal, host, OK, access(operation, type, shown, Optional.of(group))));
     }
 
-    private static Details access(AclOperation operation, ResourceType type, String name, Optional<String> group) {
+    private static Json.Writer access(AclOperation operation, ResourceType type, String name, Optional<String> group) {
         return out -> {
             out.writeStringField("operation", operation.name());
             out.writeStringField("type", type.name());
@@ -218,21 +218,14 @@ public final class Audit {
     }
 
     /** What an event has besides what all have. */
-    @FunctionalInterface
-    private interface Details {
-        void writeTo(JsonGenerator out) throws IOException;
-    }
-
-    private static String line(String event, String principal, String host, String result, Details details) {
-        return Json.text(out -> {
-            out.writeStartObject();
+    private static String line(String event, String principal, String host, String result, Json.Writer details) {
+        return Json.text(Json.objectOf(out -> {
             out.writeStringField("event", event);
             out.writeStringField("principal", principal);
             out.writeStringField("host", host);
             details.writeTo(out);
             out.writeStringField("result", result);
-            out.writeEndObject();
-        });
+        }));
     }
 
     private static String shortened(String text, int maxChars) {

@@ -5,7 +5,6 @@ import io.minikafka.broker.coordinator.StateRecord;
 import io.minikafka.common.api.Lists;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -32,25 +31,22 @@ final class TransactionRecords {
     }
 
     static byte[] key(String transactionalId) {
-        return Json.bytes(out -> {
-            out.writeStartObject();
+        return Json.bytes(Json.objectOf(out -> {
             out.writeStringField("type", TYPE);
             out.writeStringField("transactionalId", transactionalId);
-            out.writeEndObject();
-        });
+        }));
     }
 
     /** Empty for a record of another kind, which a later version may have written. */
     static Optional<String> transactionalId(byte[] key) {
-        JsonObject in = Json.readObject("key", new ByteArrayInputStream(key));
+        JsonObject in = Json.readObject("key", key);
         return in.string("type").equals(TYPE) ? Optional.of(in.string("transactionalId")) : Optional.empty();
     }
 
     static byte[] value(TransactionMetadata metadata) {
         ProducerEpochs epochs = metadata.epochs();
         boolean sameId = epochs.last().producerId() == epochs.current().producerId();
-        return Json.bytes(out -> {
-            out.writeStartObject();
+        return Json.bytes(Json.objectOf(out -> {
             out.writeStringField("state", metadata.state().text());
             out.writeNumberField("producerId", epochs.current().producerId());
             out.writeNumberField("producerEpoch", epochs.current().producerEpoch());
@@ -69,8 +65,7 @@ final class TransactionRecords {
             if (!metadata.reserved().partitions().isEmpty()) {
                 writePartitions(out, "reserved", metadata.reserved().partitions());
             }
-            out.writeEndObject();
-        });
+        }));
     }
 
     private static void writePartitions(JsonGenerator out, String name, Collection<TransactionPartition> partitions)
@@ -91,7 +86,7 @@ final class TransactionRecords {
 
     /** @throws io.minikafka.common.error.BrokerException if this version cannot read the value */
     static TransactionMetadata metadata(byte[] value) {
-        JsonObject in = Json.readObject(TYPE, new ByteArrayInputStream(value));
+        JsonObject in = Json.readObject(TYPE, value);
         return new TransactionMetadata(
                 TransactionState.of(in.string("state"))
                         .orElseThrow(() -> in.wrong("state", "a state of a transaction")),

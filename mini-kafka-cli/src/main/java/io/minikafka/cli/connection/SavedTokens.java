@@ -7,7 +7,6 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.text.UserText;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -73,7 +72,7 @@ public final class SavedTokens {
     public static JsonObject claimsOf(String token) {
         try {
             byte[] payload = Base64.getUrlDecoder().decode(token.replaceFirst("(?s)[^.]*\\.([^.]*).*", "$1"));
-            return Json.readObject("token", new ByteArrayInputStream(payload));
+            return Json.readObject("token", payload);
         } catch (IllegalArgumentException | BrokerException notReadable) {
             return JsonObject.EMPTY;
         }

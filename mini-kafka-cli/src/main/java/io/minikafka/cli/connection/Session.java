@@ -21,7 +21,6 @@ import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.rpc.RpcCall;
 import io.minikafka.common.rpc.RpcError;
-import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collection;
@@ -234,7 +233,7 @@ public final class Session implements AutoCloseable {
     }
 
     public static JsonObject object(String json) {
-        return Json.readObject("result", new ByteArrayInputStream(json.getBytes(StandardCharsets.UTF_8)));
+        return Json.readObject("result", json.getBytes(StandardCharsets.UTF_8));
     }
 
     /** As {@link #get}. If the topic does not exist, the error suggests the most similar name. */

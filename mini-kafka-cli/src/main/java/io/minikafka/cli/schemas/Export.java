@@ -12,7 +12,6 @@ import io.minikafka.common.schema.Schema;
 import io.minikafka.common.schema.SchemaOption;
 import io.minikafka.common.schema.SchemaVersion;
 import io.minikafka.common.schema.SubjectSettings;
-import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,8 +45,7 @@ record Export(List<SchemaVersion> versions, Map<String, SubjectSettings> setting
         for (int i = 0; i < lines.size(); i++) {
             try {
                 if (!lines.get(i).isBlank()) {
-                    export.add(Json.readObject(
-                            "object", new ByteArrayInputStream(lines.get(i).getBytes(StandardCharsets.UTF_8))));
+                    export.add(Json.readObject("object", lines.get(i).getBytes(StandardCharsets.UTF_8)));
                 }
             } catch (BrokerException e) {
                 throw new CliException(

@@ -49,11 +49,7 @@ public final class Output {
 
     /** Prints one line with a JSON object, whose fields {@code fields} writes. */
     public void jsonObject(Json.Writer fields) {
-        json(out -> {
-            out.writeStartObject();
-            fields.writeTo(out);
-            out.writeEndObject();
-        });
+        json(Json.objectOf(fields::writeTo));
     }
 
     /** Prints one line of JSON that the caller has encoded. */

@@ -72,14 +72,10 @@ public final class JsonRecord implements ApiMessage {
         out.writeNumberField("timestamp", timestamp);
         Json.writeBytes(out, "key", key);
         Json.writeBytes(out, "value", value);
-        out.writeArrayFieldStart("headers");
-        for (Header header : headers) {
-            out.writeStartObject();
-            out.writeStringField("key", header.key());
-            Json.writeBytes(out, "value", header.value());
-            out.writeEndObject();
-        }
-        out.writeEndArray();
+        Json.writeObjects(out, "headers", headers, (fields, header) -> {
+            fields.writeStringField("key", header.key());
+            Json.writeBytes(fields, "value", header.value());
+        });
         Json.writeIfPresent(out, "transaction", transaction);
     }
 }

@@ -131,11 +131,12 @@ public final class Lists {
         out.writeEndArray();
     }
 
-    static void writePartitions(JsonGenerator out, String name, List<TopicPartition> partitions) throws IOException {
+    public static void writePartitions(JsonGenerator out, String name, List<TopicPartition> partitions)
+            throws IOException {
         Json.writeObjects(out, name, partitions, Lists::writePartition);
     }
 
-    static void writePartition(JsonGenerator out, TopicPartition partition) throws IOException {
+    public static void writePartition(JsonGenerator out, TopicPartition partition) throws IOException {
         FieldName.TOPIC.write(out, partition.topic());
         FieldName.PARTITION.write(out, partition.partition());
     }
@@ -196,7 +197,7 @@ public final class Lists {
     }
 
     /** Reads an object whose fields are strings. Returns an empty map if the field is absent. */
-    static Map<String, String> readTexts(JsonObject in, String name) {
+    public static Map<String, String> readTexts(JsonObject in, String name) {
         return readMap(in, name, JsonObject::string);
     }
 
@@ -221,7 +222,7 @@ public final class Lists {
         return values;
     }
 
-    static TopicPartition readPartition(JsonObject in) {
+    public static TopicPartition readPartition(JsonObject in) {
         return new TopicPartition(in.string("topic"), in.int32("partition"));
     }
 }

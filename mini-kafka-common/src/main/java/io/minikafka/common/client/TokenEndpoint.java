@@ -7,7 +7,6 @@ import io.minikafka.common.http.HttpCall;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.tls.ProviderTls;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
@@ -157,7 +156,7 @@ public final class TokenEndpoint {
 
     private static JsonObject objectIn(byte[] bytes) {
         try {
-            return Json.readObject("answer", new ByteArrayInputStream(bytes));
+            return Json.readObject("answer", bytes);
         } catch (BrokerException e) { // such as the HTML of an error page
             return JsonObject.EMPTY;
         }

@@ -12,6 +12,7 @@ import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.netty.buffer.ByteBuf;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -94,6 +95,11 @@ public final class Json {
      */
     public static JsonObject readObject(String name, InputStream utf8) {
         return object(name, read(utf8, MAX_VALUES, Integer.MAX_VALUE));
+    }
+
+    /** The same from an array. */
+    public static JsonObject readObject(String name, byte[] utf8) {
+        return readObject(name, new ByteArrayInputStream(utf8));
     }
 
     /** The same for a request. A list for which {@link #MAX_ELEMENTS} leave no room is refused when somebody reads it. */
@@ -193,6 +199,11 @@ public final class Json {
     /** Closing it leaves {@code out} open. */
     static JsonGenerator generator(OutputStream out) throws IOException {
         return WITHOUT_TABLE.createGenerator(out).disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET);
+    }
+
+    /** The writer of an object, from a lambda that writes only its fields. */
+    public static Writer objectOf(ObjectWriter fields) {
+        return fields;
     }
 
     /** One value as text. */

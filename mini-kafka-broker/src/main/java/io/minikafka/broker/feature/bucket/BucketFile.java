@@ -8,7 +8,6 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HexFormat;
@@ -199,7 +198,7 @@ public final class BucketFile implements OwnerFile {
 
     private JsonObject read() {
         try {
-            JsonObject in = Json.readObject(NAME, new ByteArrayInputStream(files.read(file)));
+            JsonObject in = Json.readObject(NAME, files.read(file));
             List.of(LAST, ATTEMPTS, LOSSES).forEach(in::strings); // these are required
             if (!tagsIn(in, EARLIER, LAST, ATTEMPTS).allMatch(tag -> tag.matches("\\p{XDigit}{16}"))) {
                 throw new IOException("a tag does not have 16 hexadecimal digits");

@@ -19,14 +19,12 @@ public final class SavedMetadata {
     private SavedMetadata() {}
 
     static String toJson(MetadataImage image, int dataFormat, Map<String, String> settings) {
-        return Json.text(out -> {
-            out.writeStartObject();
+        return Json.text(Json.objectOf(out -> {
             out.writeNumberField("dataFormat", dataFormat);
             Lists.writeTexts(out, "settings", settings);
             out.writeFieldName("image");
             MetadataJson.write(out, StandaloneImage.toSave(image));
-            out.writeEndObject();
-        });
+        }));
     }
 
     /** Throws a {@link BrokerException} if a later release has written it. */
@@ -42,11 +40,7 @@ public final class SavedMetadata {
 
     /** Returns the saved settings by the names that they have on a broker. Restore points of release 9a2d52a28 have none. */
     public static Map<String, String> settings(String json) {
-        JsonObject in = parse(json);
-        JsonObject saved = in.has("settings") ? in.object("settings") : JsonObject.EMPTY;
-        Map<String, String> settings = new TreeMap<>();
-        saved.names().forEach(name -> settings.put(name, saved.string(name)));
-        return settings;
+        return new TreeMap<>(Lists.readTexts(parse(json), "settings"));
     }
 
     private static JsonObject parse(String json) {

@@ -11,6 +11,7 @@ import io.minikafka.broker.metadata.MirrorImage;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.Lists;
 import io.minikafka.common.api.MirrorOffsets;
 import io.minikafka.common.api.TopicIdPartition;
 import io.minikafka.common.error.BrokerException;
@@ -178,7 +179,7 @@ record LocalGroups(TargetCluster cluster) {
         Map<TopicPartition, GroupOffset> offsets = new HashMap<>();
         for (JsonObject one : in.list("partitions", object -> object)) {
             offsets.put(
-                    partition(one),
+                    Lists.readPartition(one),
                     new GroupOffset(
                             one.int64("offset"), one.string("metadata"), one.oneOf("origin", OffsetOrigin.class)));
         }
@@ -198,7 +199,7 @@ record LocalGroups(TargetCluster cluster) {
 
     private static OffsetChange change(JsonObject in) {
         return new OffsetChange(
-                new TopicIdPartition(partition(in), in.string("topicId")),
+                new TopicIdPartition(Lists.readPartition(in), in.string("topicId")),
                 in.int64("offset", OffsetChange.REMOVED, Long.MAX_VALUE),
                 in.string("metadata"),
                 in.int32("leaderEpoch"));
@@ -210,9 +211,5 @@ record LocalGroups(TargetCluster cluster) {
                 .with("partition", (long) partition.partition())
                 .with("offset", offset)
                 .with("metadata", metadata);
-    }
-
-    private static TopicPartition partition(JsonObject in) {
-        return new TopicPartition(in.string("topic"), in.int32("partition"));
     }
 }

@@ -15,7 +15,7 @@ import java.util.Optional;
  * The offset or the error of each record, in the order of the request. Confluent's proxy sends status 200 even if records have
  * failed. This response has the status of an error, because Fluent Bit reads only the status and would drop the records.
  */
-final class ProduceResponse implements Json.Writer {
+final class ProduceResponse implements Json.ObjectWriter {
     private final List<Produce.Written> batches;
     private final int[] batchOfRecord;
     private final Optional<RpcError> decidingError;
@@ -41,8 +41,7 @@ final class ProduceResponse implements Json.Writer {
     }
 
     @Override
-    public void writeTo(JsonGenerator out) throws IOException {
-        out.writeStartObject();
+    public void writeFields(JsonGenerator out) throws IOException {
         if (decidingError.isPresent()) {
             out.writeNumberField("error_code", ProxyErrors.codeOfResponse(decidingError.get()));
             out.writeStringField("message", decidingError.get().message);
@@ -55,7 +54,6 @@ final class ProduceResponse implements Json.Writer {
         out.writeEndArray();
         out.writeNullField("key_schema_id");
         out.writeNullField("value_schema_id");
-        out.writeEndObject();
     }
 
     private static void writeRecord(JsonGenerator out, Produce.Written batch, int offsetDelta) throws IOException {

@@ -56,12 +56,10 @@ final class TopicSteps {
                     new ListOffsets.Partition(id, topic.topicId, ListOffsets.LATEST));
             return new Step.Call<>(new ListOffsets.Request(IsolationLevel.READ_UNCOMMITTED, ends), result -> {
                 result.partitions.forEach(found -> ProxyErrors.requireNone(found.error));
-                return new Step.Respond(out -> {
-                    out.writeStartObject();
+                return new Step.Respond(Json.objectOf(out -> {
                     out.writeNumberField("beginning_offset", result.partitions.get(0).offset);
                     out.writeNumberField("end_offset", result.partitions.get(1).offset);
-                    out.writeEndObject();
-                });
+                }));
             });
         });
     }
@@ -90,8 +88,7 @@ final class TopicSteps {
     }
 
     private static Json.Writer shown(Metadata.Topic topic, List<DescribeConfigs.Entry> configs) {
-        return out -> {
-            out.writeStartObject();
+        return Json.objectOf(out -> {
             out.writeStringField("name", topic.name);
             out.writeObjectFieldStart("configs");
             for (DescribeConfigs.Entry config : configs) {
@@ -100,8 +97,7 @@ final class TopicSteps {
             out.writeEndObject();
             out.writeFieldName("partitions");
             shown(topic.partitions).writeTo(out);
-            out.writeEndObject();
-        };
+        });
     }
 
     private static Json.Writer shown(List<Metadata.Partition> partitions) {
@@ -115,8 +111,7 @@ final class TopicSteps {
     }
 
     private static Json.Writer shown(Metadata.Partition partition) {
-        return out -> {
-            out.writeStartObject();
+        return Json.objectOf(out -> {
             out.writeNumberField("partition", partition.partition);
             out.writeNumberField("leader", partition.leader);
             Json.writeObjects(out, "replicas", partition.replicas, (fields, broker) -> {
@@ -124,7 +119,6 @@ final class TopicSteps {
                 fields.writeBooleanField("leader", broker == partition.leader);
                 fields.writeBooleanField("in_sync", partition.isr.contains(broker));
             });
-            out.writeEndObject();
-        };
+        });
     }
 }

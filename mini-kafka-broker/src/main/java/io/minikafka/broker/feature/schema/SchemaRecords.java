@@ -7,7 +7,6 @@ import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.schema.Schema;
 import io.minikafka.common.schema.SubjectSettings;
-import java.io.ByteArrayInputStream;
 import java.util.Optional;
 
 /** The records of {@code __schemas}, which {@code docs/internals/file-formats.md} describes. */
@@ -123,7 +122,7 @@ final class SchemaRecords {
     }
 
     private static JsonObject read(String name, byte[] bytes) {
-        return Json.readObject(name, new ByteArrayInputStream(bytes == null ? new byte[0] : bytes));
+        return Json.readObject(name, bytes == null ? new byte[0] : bytes);
     }
 
     private static JsonObject key(String type) {

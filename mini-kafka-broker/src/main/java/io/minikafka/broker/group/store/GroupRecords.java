@@ -86,13 +86,8 @@ public final class GroupRecords {
     private static byte[] pendingKey(String groupId, long producerId, TopicPartition partition) {
         return key(PENDING_OFFSET, groupId, out -> {
             out.writeNumberField("producerId", producerId);
-            writePartition(out, partition);
+            Lists.writePartition(out, partition);
         });
-    }
-
-    private static void writePartition(JsonGenerator out, TopicPartition partition) throws IOException {
-        out.writeStringField("topic", partition.topic());
-        out.writeNumberField("partition", partition.partition());
     }
 
     public static StateRecord noOffset(String groupId, TopicPartition partition) {
@@ -235,7 +230,7 @@ public final class GroupRecords {
     }
 
     private static byte[] offsetKey(String groupId, TopicPartition partition) {
-        return key(OFFSET, groupId, out -> writePartition(out, partition));
+        return key(OFFSET, groupId, out -> Lists.writePartition(out, partition));
     }
 
     private static byte[] memberKey(String type, String groupId, String memberId) {
@@ -248,12 +243,10 @@ public final class GroupRecords {
 
     /** The same name always gives the same bytes, as compaction needs it. */
     public static byte[] key(String type, String groupId, Json.Writer fields) {
-        return Json.bytes(out -> {
-            out.writeStartObject();
+        return Json.bytes(Json.objectOf(out -> {
             out.writeStringField("type", type);
             out.writeStringField("group", groupId);
             fields.writeTo(out);
-            out.writeEndObject();
-        });
+        }));
     }
 }

@@ -5,7 +5,6 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.record.RecordCursor;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
-import java.io.ByteArrayInputStream;
 import java.util.Optional;
 
 /**
@@ -26,7 +25,7 @@ public record OffsetRecord(String group, TopicPartition partition, Optional<Comm
             return Optional.empty();
         }
         try {
-            JsonObject key = Json.readObject("key", new ByteArrayInputStream(record.key()));
+            JsonObject key = Json.readObject("key", record.key());
             if (!key.string("type").equals(GroupRecords.OFFSET)) {
                 return Optional.empty();
             }
@@ -40,7 +39,7 @@ public record OffsetRecord(String group, TopicPartition partition, Optional<Comm
     }
 
     private static Commit commit(byte[] value) {
-        JsonObject in = Json.readObject(GroupRecords.OFFSET, new ByteArrayInputStream(value));
+        JsonObject in = Json.readObject(GroupRecords.OFFSET, value);
         return new Commit(
                 in.int64("offset"),
                 in.int32("leaderEpoch", -1, Integer.MAX_VALUE, -1),

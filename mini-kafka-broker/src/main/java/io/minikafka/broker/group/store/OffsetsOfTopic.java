@@ -2,7 +2,6 @@ package io.minikafka.broker.group.store;
 
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
-import java.io.ByteArrayInputStream;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -34,7 +33,7 @@ public final class OffsetsOfTopic {
 
     /** Takes the next record. The value of a tombstone is null. */
     public void replay(byte[] key, byte[] value) {
-        JsonObject name = Json.readObject("key", new ByteArrayInputStream(key));
+        JsonObject name = Json.readObject("key", key);
         String type = name.string("type");
         boolean isShare = type.equals(GroupRecords.QUEUE);
         boolean isPending = type.equals(GroupRecords.PENDING_OFFSET);
@@ -53,7 +52,7 @@ public final class OffsetsOfTopic {
         offsets.remove(slot);
         pendingEpochs.remove(slot);
         if (value != null) {
-            JsonObject in = Json.readObject(type, new ByteArrayInputStream(value));
+            JsonObject in = Json.readObject(type, value);
             long offset = in.int64(isShare ? "start" : "offset");
             if (offset >= 0 && in.string("topicId", topicId).equals(topicId)) {
                 offsets.put(slot, new Offset(slot.partition, offset, in.string("metadata", "")));

@@ -61,8 +61,7 @@ final class StreamEvents {
                 ? new JsonRecord(cursor.offset(), cursor.timestamp(), key, null, List.of(), transaction)
                 : new JsonRecord(
                         cursor.offset(), cursor.timestamp(), key, cursor.value(), cursor.headers(), transaction);
-        return event(id.map(text -> "id: " + text + "\n").orElse(""), out -> {
-            out.writeStartObject();
+        return event(id.map(text -> "id: " + text + "\n").orElse(""), Json.objectOf(out -> {
             out.writeNumberField("partition", tail.number());
             record.writeFieldsTo(out);
             for (Map.Entry<String, Json.Writer> field : more.entrySet()) {
@@ -76,8 +75,7 @@ final class StreamEvents {
                 out.writeNumberField("size", cursor.sizeInBytes());
                 out.writeBooleanField("truncated", true);
             }
-            out.writeEndObject();
-        });
+        }));
     }
 
     /** The progress of a search. Its id lets a client that reconnects skip what was searched. */
@@ -116,14 +114,12 @@ final class StreamEvents {
 
     /** A client that shows records of open transactions learns what became of them. */
     static ByteBuf transaction(int partition, PartitionTail.Marker marker) {
-        return event("event: transaction\n", out -> {
-            out.writeStartObject();
+        return event("event: transaction\n", Json.objectOf(out -> {
             out.writeNumberField("partition", partition);
             out.writeNumberField("producerId", marker.producerId());
             out.writeBooleanField("committed", marker.committed());
             out.writeNumberField("offset", marker.offset());
-            out.writeEndObject();
-        });
+        }));
     }
 
     /** The last event of a stream that has failed. */

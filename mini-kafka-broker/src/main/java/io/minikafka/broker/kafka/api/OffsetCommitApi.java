@@ -11,6 +11,7 @@ import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.DeleteOffsets;
+import io.minikafka.common.api.Lists;
 import io.minikafka.common.api.OffsetCommit;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.Json;
@@ -123,14 +124,9 @@ record OffsetCommitApi(GroupCoordinator groups, TopicRegistry topics) {
     }
 
     private static Json.Writer shown(String groupId, List<TopicPartition> partitions) {
-        return out -> {
-            out.writeStartObject();
+        return Json.objectOf(out -> {
             out.writeStringField("groupId", groupId);
-            Json.writeObjects(out, "partitions", partitions, (fields, partition) -> {
-                fields.writeStringField("topic", partition.topic());
-                fields.writeNumberField("partition", partition.partition());
-            });
-            out.writeEndObject();
-        };
+            Lists.writePartitions(out, "partitions", partitions);
+        });
     }
 }

@@ -6,7 +6,6 @@ import io.minikafka.broker.feature.bucket.store.StoreFullException;
 import io.minikafka.broker.feature.bucket.store.StoreRefusedException;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.rpc.Json;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -56,8 +55,7 @@ public final class Bucket {
         find(ObjectKeys.FORMAT).ifPresent(json -> {
             int format;
             try {
-                format = Json.readObject(ObjectKeys.FORMAT, new ByteArrayInputStream(json))
-                        .int32("format");
+                format = Json.readObject(ObjectKeys.FORMAT, json).int32("format");
             } catch (BrokerException e) {
                 throw Failures.lasting(name(ObjectKeys.FORMAT) + " is not what a broker wrote: " + e.getMessage());
             }

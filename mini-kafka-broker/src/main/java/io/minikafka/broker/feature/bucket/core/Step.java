@@ -15,7 +15,7 @@ import java.util.Set;
  * @param damaged keys of such remote segments, which a listing may take for intact
  */
 public record Step(Kind kind, PointId point, boolean isFull, Set<PartitionId> resave, Set<String> damaged)
-        implements Json.Writer {
+        implements Json.ObjectWriter {
 
     /** The steps in their order. */
     public enum Kind {
@@ -54,13 +54,11 @@ public record Step(Kind kind, PointId point, boolean isFull, Set<PartitionId> re
     }
 
     @Override
-    public void writeTo(JsonGenerator out) throws IOException {
-        out.writeStartObject();
+    public void writeFields(JsonGenerator out) throws IOException {
         out.writeStringField("kind", kind.name());
         PointJson.writeId(out, point);
         out.writeBooleanField("full", isFull);
         Json.writeObjects(out, "resave", resave, PointJson::writePartition);
         Json.writeObjects(out, "damaged", damaged, (fields, key) -> fields.writeStringField("key", key));
-        out.writeEndObject();
     }
 }

@@ -28,7 +28,7 @@ public record StepResult(
         List<StoredObject> tailObjects,
         Set<PartitionId> cutBack,
         List<String> unreadable)
-        implements Json.Writer {
+        implements Json.ObjectWriter {
 
     static final StepResult DONE = ofTags(Set.of());
 
@@ -58,8 +58,7 @@ public record StepResult(
     }
 
     @Override
-    public void writeTo(JsonGenerator out) throws IOException {
-        out.writeStartObject();
+    public void writeFields(JsonGenerator out) throws IOException {
         Json.writeObjects(out, "tags", tags, (fields, tag) -> fields.writeStringField("tag", PointId.tagText(tag)));
         out.writeNumberField("metadataVersion", metadataVersion);
         Json.writeObjects(out, "leaderEpochs", leaderEpochs.entrySet(), (fields, led) -> {
@@ -78,6 +77,5 @@ public record StepResult(
         Json.writeObjects(out, "cutBack", cutBack, PointJson::writePartition);
         Json.writeObjects(
                 out, "unreadable", unreadable, (fields, message) -> fields.writeStringField("message", message));
-        out.writeEndObject();
     }
 }

@@ -48,15 +48,13 @@ public final class QueueOverHttp extends RpcOverHttp {
     public Json.Writer ofError(RpcId id, RpcError error) {
         status = statusOf(error.code);
         int statusCode = status.code();
-        return out -> {
-            out.writeStartObject();
+        return Json.objectOf(out -> {
             out.writeObjectFieldStart("error");
             out.writeNumberField("status", statusCode);
             out.writeNumberField("code", error.code.number());
             out.writeStringField("message", error.message);
             out.writeEndObject();
-            out.writeEndObject();
-        };
+        });
     }
 
     @Override

@@ -9,8 +9,8 @@ import io.minikafka.broker.feature.queue.core.QueueWrite;
 import io.minikafka.broker.feature.queue.core.Run;
 import io.minikafka.common.QueueCount;
 import io.minikafka.common.QueueLimit;
-import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.ApiMethod;
+import io.minikafka.common.api.Lists;
 import io.minikafka.common.api.QueueState;
 import io.minikafka.common.api.TopicIdPartition;
 import io.minikafka.common.rpc.Json;
@@ -140,8 +140,7 @@ public final class QueueJson {
     }
 
     public static TopicIdPartition partition(JsonObject in) {
-        return new TopicIdPartition(
-                new TopicPartition(in.string("topic"), in.int32("partition")), in.string("topicId"));
+        return new TopicIdPartition(Lists.readPartition(in), in.string("topicId"));
     }
 
     static void writeHead(JsonGenerator out, Head head) throws IOException {
