@@ -7,6 +7,7 @@ import io.minikafka.common.api.DescribeGroups;
 import io.minikafka.common.api.DescribeQueues;
 import io.minikafka.common.api.ListGroups;
 import io.minikafka.common.api.PartitionLag;
+import io.minikafka.common.text.Phrases;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -35,14 +36,10 @@ final class BrokerReport {
         }
         List<TestRecord> records = new StoredRecords(broker)
                 .of(broker.registry().topics(Access.BROKER).get(name));
-        line("Topic " + name + " has " + counted(records.size(), "record") + " in " + counted(partitions, "partition")
-                + (records.size() > MAX_RECORDS ? ", the last:" : ""));
+        line("Topic " + name + " has " + Phrases.count(records.size(), "record") + " in "
+                + Phrases.count(partitions, "partition") + (records.size() > MAX_RECORDS ? ", the last:" : ""));
         records.stream().skip(Math.max(0, records.size() - MAX_RECORDS)).forEach(record -> line("  " + record));
         return this;
-    }
-
-    private static String counted(int count, String what) {
-        return count + " " + what + (count == 1 ? "" : "s");
     }
 
     private List<String> topics() {
@@ -81,7 +78,7 @@ final class BrokerReport {
         }
         return shown.size() == groups.size()
                 ? this
-                : line("and " + counted(groups.size() - shown.size(), "more group"));
+                : line("and " + Phrases.count(groups.size() - shown.size(), "more group"));
     }
 
     private void queue(DescribeQueues.Group queue) {

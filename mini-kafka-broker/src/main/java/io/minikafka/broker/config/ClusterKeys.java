@@ -8,12 +8,12 @@ import io.minikafka.common.api.NodeRole;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.Key;
 import io.minikafka.common.config.Parser;
+import io.minikafka.common.config.SettingText;
 import io.minikafka.common.config.Settings;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -190,13 +190,7 @@ public final class ClusterKeys {
 
     private static List<InetSocketAddress> addresses(String brokers) {
         String list = brokers.indexOf('/') < 0 ? brokers : brokers.substring(0, brokers.indexOf('/'));
-        List<InetSocketAddress> addresses = new ArrayList<>();
-        for (String address : list.split(",", -1)) {
-            if (!address.isBlank()) {
-                addresses.add(address(address.strip()));
-            }
-        }
-        return List.copyOf(addresses);
+        return SettingText.elements(list).stream().map(ClusterKeys::address).toList();
     }
 
     static InetSocketAddress address(String text) {

@@ -5,9 +5,9 @@ import io.minikafka.broker.security.SecurityConfig;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.Key;
 import io.minikafka.common.config.Parser;
+import io.minikafka.common.config.SettingText;
 import io.minikafka.common.config.Settings;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 
 /** The settings of HTTP. */
@@ -54,13 +54,10 @@ final class HttpKeys {
 
     /** @param ownNames the hosts at which the broker listens, and those that it advertises */
     static HttpConfig of(Settings s, List<String> ownNames, SecurityConfig security) {
-        List<String> hosts = new ArrayList<>();
         String all = String.join(",", String.join(",", ownNames), s.get(HTTP_ALLOWED_HOSTS));
-        for (String host : all.split(",", -1)) {
-            if (!host.isBlank() && !host.strip().equals("0.0.0.0")) { // that is not a name of this broker
-                hosts.add(host.strip());
-            }
-        }
+        List<String> hosts = SettingText.elements(all).stream()
+                .filter(host -> !host.equals("0.0.0.0")) // that is not a name of this broker
+                .toList();
         if (security.hasLogins() && hosts.contains("*")) {
             throw new ConfigException(HTTP_ALLOWED_HOSTS.name()
                     + " is *; allowed with authentication=required: the names of this broker, because browsers send the"
@@ -72,6 +69,6 @@ final class HttpKeys {
                 Duration.ofMillis(s.get(HTTP_REQUEST_TIMEOUT_MS)),
                 s.get(HTTP_MAX_STREAMS),
                 Duration.ofMillis(s.get(HTTP_HEARTBEAT_MS)),
-                List.copyOf(hosts));
+                hosts);
     }
 }

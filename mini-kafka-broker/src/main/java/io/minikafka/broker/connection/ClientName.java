@@ -1,5 +1,6 @@
 package io.minikafka.broker.connection;
 
+import io.minikafka.common.text.Phrases;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -56,7 +57,6 @@ public record ClientName(Optional<String> name, Optional<String> version, String
 
     /** Text of a client for people: not too long, and on one line, or strangers could write lines of the log. */
     public static String shown(String text) {
-        String shortened = text.length() <= MAX_CHARS ? text : text.substring(0, MAX_CHARS) + "…";
-        return CONTROL.matcher(shortened).replaceAll(" ");
+        return CONTROL.matcher(Phrases.shortened(text, MAX_CHARS)).replaceAll(" ");
     }
 }

@@ -3,6 +3,7 @@ package io.minikafka.broker.security;
 import io.minikafka.common.acl.UserNames;
 import io.minikafka.common.api.CheckAccessChange;
 import io.minikafka.common.api.CheckAccessChange.Affected;
+import io.minikafka.common.text.Phrases;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -46,13 +47,11 @@ public final class AffectedUsers {
 
     private static String sentence(Affected user) {
         String text = "user " + UserNames.writePrincipal(user.principal) + " loses " + user.loses + ", and has "
-                + user.connections + (user.connections == 1 ? " open connection" : " open connections");
+                + Phrases.count(user.connections, "open connection");
         if (user.groups.isEmpty()) {
             return text;
         }
-        int shown = Math.min(user.groups.size(), MAX_GROUPS_IN_WORDS);
-        return text + " with members of " + (shown == 1 ? "group " : "the groups ")
-                + String.join(", ", user.groups.subList(0, shown))
-                + (shown < user.groups.size() ? " and " + (user.groups.size() - shown) + " more" : "");
+        return text + " with members of " + (user.groups.size() == 1 ? "group " : "the groups ")
+                + Phrases.firstOf(user.groups, MAX_GROUPS_IN_WORDS);
     }
 }

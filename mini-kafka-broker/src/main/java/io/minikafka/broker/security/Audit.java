@@ -9,6 +9,7 @@ import io.minikafka.common.acl.PatternType;
 import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.Json;
+import io.minikafka.common.text.Phrases;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -103,7 +104,7 @@ public final class Audit {
      * @param user whom the client wants to be; empty if it does not say
      */
     public void loginFailed(String user, String host, String mechanism) {
-        String principal = Acl.principal(shortened(user, MAX_NAME_CHARS));
+        String principal = Acl.principal(Phrases.shortened(user, MAX_NAME_CHARS));
         String result = ErrorCode.SASL_AUTHENTICATION_FAILED.name();
         failures.write(
                 List.of(principal, host, mechanism),
@@ -124,12 +125,12 @@ public final class Audit {
      * @param subject empty if it has none, or if the client has shown no certificate
      */
     public void certificateRefused(String subject, String host, String reason) {
-        String shown = shortened(subject, MAX_NAME_CHARS);
+        String shown = Phrases.shortened(subject, MAX_NAME_CHARS);
         failures.write(
                 List.of(shown, host, CERTIFICATE),
                 () -> line("login", "", host, REFUSED, out -> {
                     writeCertificate(out, shown);
-                    out.writeStringField("reason", shortened(reason, MAX_NAME_CHARS));
+                    out.writeStringField("reason", Phrases.shortened(reason, MAX_NAME_CHARS));
                 }));
     }
 
@@ -140,7 +141,7 @@ public final class Audit {
 
     /** A group of the client has allowed a change. */
     void allowed(String principal, String host, AclOperation operation, ResourceType type, String name, String group) {
-        String shown = shortened(name, MAX_NAME_CHARS);
+        String shown = Phrases.shortened(name, MAX_NAME_CHARS);
         allowed.write(
                 List.of(principal, host, operation, type, shown, group),
                 () -> line("access", principal, host, OK, access(operation, type, shown, Optional.of(group))));
@@ -167,7 +168,7 @@ public final class Audit {
             ResourceType type,
             String name,
             Optional<String> group) {
-        String shown = shortened(name, MAX_NAME_CHARS);
+        String shown = Phrases.shortened(name, MAX_NAME_CHARS);
         boolean written = refused.write(
                 List.of(principal, host, operation, type, shown, group),
                 () -> line("access", principal, host, REFUSED, access(operation, type, shown, group)));
@@ -204,7 +205,7 @@ public final class Audit {
             if (shown.length() <= maxChars) {
                 out.writeRawValue(shown);
             } else {
-                out.writeString(shortened(shown, maxChars));
+                out.writeString(Phrases.shortened(shown, maxChars));
             }
         });
     }
@@ -226,10 +227,6 @@ public final class Audit {
             details.writeTo(out);
             out.writeStringField("result", result);
         }));
-    }
-
-    private static String shortened(String text, int maxChars) {
-        return text.length() <= maxChars ? text : text.substring(0, maxChars) + "…";
     }
 
     /** Adds the time, so that a file with nothing but these lines says when. */

@@ -2,6 +2,7 @@ package io.minikafka.broker.topic;
 
 import io.minikafka.broker.metadata.BrokerConfigs;
 import io.minikafka.broker.metadata.TopicImage;
+import io.minikafka.common.text.Phrases;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -19,7 +20,11 @@ final class TopicLog {
         for (Map.Entry<String, String> config : topic.configs().entrySet()) {
             configs.append(", ").append(config);
         }
-        LOG.info("Topic {} was created with {}{}", topic.name(), partitions(topic.partitionCount()), configs);
+        LOG.info(
+                "Topic {} was created with {}{}",
+                topic.name(),
+                Phrases.count(topic.partitionCount(), "partition"),
+                configs);
     }
 
     static void deleted(TopicImage topic) {
@@ -32,7 +37,11 @@ final class TopicLog {
     }
 
     static void grew(TopicImage topic, int before) {
-        LOG.info("Topic {} has {} now, {} before", topic.name(), partitions(topic.partitionCount()), before);
+        LOG.info(
+                "Topic {} has {} now, {} before",
+                topic.name(),
+                Phrases.count(topic.partitionCount(), "partition"),
+                before);
     }
 
     static void reconfigured(TopicImage before, TopicImage after) {
@@ -66,9 +75,5 @@ final class TopicLog {
 
     private static String shown(Map<String, String> configs, String name) {
         return configs.getOrDefault(name, "not set");
-    }
-
-    private static String partitions(int count) {
-        return count == 1 ? "1 partition" : count + " partitions";
     }
 }

@@ -12,6 +12,7 @@ import io.minikafka.common.api.CheckRemoval;
 import io.minikafka.common.api.DescribeCluster;
 import io.minikafka.common.api.ElectLeaders;
 import io.minikafka.common.api.RemoveBroker;
+import io.minikafka.common.text.Phrases;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -90,7 +91,7 @@ public final class ClusterRemove extends ClientCommand {
     }
 
     private static String names(List<Replicated> partitions) {
-        return Amount.firstOf(partitions.stream().map(Replicated::id).toList(), MOST_NAMES);
+        return Phrases.firstOf(partitions.stream().map(Replicated::id).toList(), MOST_NAMES);
     }
 
     /** @param lost partitions that begin empty on other brokers */

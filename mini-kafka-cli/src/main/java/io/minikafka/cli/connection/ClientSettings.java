@@ -8,7 +8,6 @@ import io.minikafka.common.config.SettingText;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** The option {@code --set}, for any setting of the client that the command uses. */
@@ -40,9 +39,7 @@ public final class ClientSettings {
         Map<String, String> settings = common.clientSettings(own);
         set.forEach((name, value) -> settings.put(name, SettingText.toNumber(name, value)));
         // The client only logs that it ignores such a class, and a command shows no log.
-        Stream.of(settings.getOrDefault(INTERCEPTORS, "").split(",", -1))
-                .map(String::strip)
-                .filter(name -> !name.isEmpty())
+        SettingText.elements(settings.getOrDefault(INTERCEPTORS, ""))
                 .forEach(name -> Plugin.isUsable(INTERCEPTORS, name, Object.class, common::warn));
         return settings;
     }

@@ -2,6 +2,7 @@ package io.minikafka.cli.csv;
 
 import de.siegmar.fastcsv.reader.AbstractBaseCsvCallbackHandler;
 import io.minikafka.cli.failure.CliException;
+import io.minikafka.common.text.Phrases;
 import io.minikafka.common.text.TextInput;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -172,8 +173,7 @@ final class CsvRow extends AbstractBaseCsvCallbackHandler<CsvRow> {
     }
 
     String shown(int cell) {
-        String text = text(cell);
-        return '"' + (text.length() > SHOWN_CHARS ? text.substring(0, SHOWN_CHARS) + "…" : text) + '"';
+        return '"' + Phrases.shortened(text(cell), SHOWN_CHARS) + '"';
     }
 
     CliException tooLong() {

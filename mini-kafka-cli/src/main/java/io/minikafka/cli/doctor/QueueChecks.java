@@ -12,6 +12,7 @@ import io.minikafka.common.QueueLimit;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.DescribeQueues;
 import io.minikafka.common.api.Fetch;
+import io.minikafka.common.text.Phrases;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -146,7 +147,7 @@ record QueueChecks(
                 ? List.of()
                 : List.of(Finding.fail(
                         CHECK,
-                        queue.groupId + " gets no records of " + Amount.firstOf(refused, MOST_PARTITIONS) + ": "
+                        queue.groupId + " gets no records of " + Phrases.firstOf(refused, MOST_PARTITIONS) + ": "
                                 + QueueQuery.NO_MEMORY,
                         "let the workers finish the records that wait in other partitions, move long delays to another"
                                 + " queue, or raise queue.memory.max.bytes or the heap of the broker"));

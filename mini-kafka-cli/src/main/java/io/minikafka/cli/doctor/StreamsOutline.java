@@ -2,6 +2,7 @@ package io.minikafka.cli.doctor;
 
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.common.api.DescribeGroups;
+import io.minikafka.common.text.Phrases;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -26,14 +27,14 @@ final class StreamsOutline {
                 .toList();
         List<String> parts =
                 streams.subtopologies.stream().map(StreamsOutline::subtopology).toList();
-        return Amount.firstOf(parts, MOST_NAMED)
-                + (behind.isEmpty() ? "; no lag" : "; tasks with lag: " + Amount.firstOf(behind, MOST_NAMED));
+        return Phrases.firstOf(parts, MOST_NAMED)
+                + (behind.isEmpty() ? "; no lag" : "; tasks with lag: " + Phrases.firstOf(behind, MOST_NAMED));
     }
 
     private static String subtopology(DescribeGroups.Subtopology part) {
         List<String> inputs = Stream.concat(part.sourceTopics.stream(), part.repartitionSourceTopics.stream())
                 .toList();
-        return "subtopology " + part.subtopologyId + " reads " + Amount.firstOf(inputs, MOST_NAMED) + " ("
+        return "subtopology " + part.subtopologyId + " reads " + Phrases.firstOf(inputs, MOST_NAMED) + " ("
                 + Amount.count(part.tasks.size(), part.changelogTopics.isEmpty() ? "task" : "stateful task") + ")";
     }
 }

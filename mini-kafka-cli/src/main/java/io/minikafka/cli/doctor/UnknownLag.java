@@ -1,7 +1,7 @@
 package io.minikafka.cli.doctor;
 
-import io.minikafka.cli.terminal.Amount;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.text.Phrases;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,7 +16,7 @@ final class UnknownLag {
         return Optional.of(Finding.warn(
                 check,
                 "the lag of " + groupId + " is unknown, because no leader reports the end of "
-                        + Amount.firstOf(unknown, 1),
+                        + Phrases.firstOf(unknown, 1),
                 "run doctor again; if this remains, mini-kafka topics describe "
                         + unknown.get(0).topic() + " shows which brokers have the replicas"));
     }

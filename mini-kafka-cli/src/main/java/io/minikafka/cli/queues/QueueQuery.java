@@ -12,6 +12,7 @@ import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.ApiRequest;
 import io.minikafka.common.api.DescribeQueues;
 import io.minikafka.common.api.QueueDefaults;
+import io.minikafka.common.config.SettingText;
 import io.minikafka.common.error.ErrorCode;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -126,9 +127,6 @@ public final class QueueQuery {
 
     /** The same, from the configs of the topic. */
     public static List<String> consumedBy(List<ConfigEntry> configs) {
-        return Arrays.stream(Descriptions.config(configs, CONSUMED_BY).split(",", -1))
-                .map(String::strip)
-                .filter(group -> !group.isEmpty())
-                .toList();
+        return SettingText.elements(Descriptions.config(configs, CONSUMED_BY));
     }
 }

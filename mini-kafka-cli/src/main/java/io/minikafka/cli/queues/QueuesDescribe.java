@@ -13,7 +13,7 @@ import io.minikafka.cli.terminal.TextTable;
 import io.minikafka.common.QueueCount;
 import io.minikafka.common.api.DescribeQueues;
 import io.minikafka.common.api.MemberName;
-import java.util.Arrays;
+import io.minikafka.common.config.SettingText;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
@@ -103,9 +103,7 @@ public final class QueuesDescribe extends SessionCommand {
     }
 
     private static String times(String listOfMs) {
-        return Arrays.stream(listOfMs.split(",", -1))
-                .map(String::strip)
-                .filter(ms -> !ms.isEmpty())
+        return SettingText.elements(listOfMs).stream()
                 .map(ms -> Amount.time(Long.parseLong(ms)))
                 .collect(Collectors.joining(", "));
     }

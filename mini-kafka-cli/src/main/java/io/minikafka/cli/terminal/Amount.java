@@ -1,8 +1,6 @@
 package io.minikafka.cli.terminal;
 
-import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 
 /** Formats numbers for people. */
 public final class Amount {
@@ -24,12 +22,6 @@ public final class Amount {
     /** 1 record, 1,234 records */
     public static String count(long count, String noun) {
         return count(count) + " " + noun + (count == 1 ? "" : "s");
-    }
-
-    /** a, b and 3 more */
-    public static String firstOf(List<?> items, int most) {
-        return items.stream().limit(most).map(String::valueOf).collect(Collectors.joining(", "))
-                + (items.size() > most ? " and " + (items.size() - most) + " more" : "");
     }
 
     /** 12 B, 3.4 MiB */

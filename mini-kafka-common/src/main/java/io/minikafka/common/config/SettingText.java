@@ -1,8 +1,11 @@
 package io.minikafka.common.config;
 
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Values of settings as people write and read them. The names say which ones are milliseconds or bytes. */
 public final class SettingText {
@@ -49,6 +52,14 @@ public final class SettingText {
             return DurationText.of(Long.parseLong(value));
         }
         return BYTES.matcher(setting).matches() ? SizeText.of(Long.parseLong(value)) : Optional.empty();
+    }
+
+    /** The elements of a list with commas, without the blanks around them and without empty ones. */
+    public static List<String> elements(String list) {
+        return Arrays.stream(list.split(",", -1))
+                .map(String::strip)
+                .filter(element -> !element.isEmpty())
+                .collect(Collectors.toUnmodifiableList());
     }
 
     /** How to write the value of this setting, if it is a time or a size. */

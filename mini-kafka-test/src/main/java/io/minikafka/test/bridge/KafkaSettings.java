@@ -2,7 +2,7 @@ package io.minikafka.test.bridge;
 
 import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.broker.config.kafka.Translation;
-import java.util.Arrays;
+import io.minikafka.common.config.SettingText;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,7 +49,7 @@ public final class KafkaSettings {
     }
 
     static Map<String, String> adapt(Map<String, String> given, Consumer<String> warnings) {
-        List<String> controllers = entries(
+        List<String> controllers = SettingText.elements(
                 given.getOrDefault("controller.listener.names", "CONTROLLER").toUpperCase(Locale.ROOT));
         Map<String, String> listeners = byName(given.get("listeners"));
         listeners.keySet().removeAll(controllers);
@@ -116,18 +116,11 @@ public final class KafkaSettings {
 
     /** The entries of a list, by the name of the listener with which each begins. */
     private static Map<String, String> byName(String list) {
-        return entries(list).stream()
+        return SettingText.elements(list).stream()
                 .collect(Collectors.toMap(
                         entry -> entry.split(":", 2)[0].toUpperCase(Locale.ROOT),
                         entry -> entry,
                         (first, second) -> first + "," + second, // the broker says what is wrong with that
                         LinkedHashMap::new));
-    }
-
-    private static List<String> entries(String list) {
-        return Arrays.stream(list.split(",", -1))
-                .map(String::strip)
-                .filter(entry -> !entry.isEmpty())
-                .toList();
     }
 }

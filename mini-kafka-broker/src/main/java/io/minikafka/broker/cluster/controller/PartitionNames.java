@@ -2,9 +2,9 @@ package io.minikafka.broker.cluster.controller;
 
 import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.text.Phrases;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** Names partitions in a message of limited length, those of the users' topics first. */
 final class PartitionNames {
@@ -13,11 +13,9 @@ final class PartitionNames {
     private PartitionNames() {}
 
     static String of(List<TopicPartition> partitions) {
-        String named = partitions.stream()
+        List<TopicPartition> sorted = partitions.stream()
                 .sorted(Comparator.comparing(id -> TopicNames.isInternal(id.topic())))
-                .limit(MOST)
-                .map(TopicPartition::toString)
-                .collect(Collectors.joining(", "));
-        return partitions.size() > MOST ? named + " and " + (partitions.size() - MOST) + " more" : named;
+                .toList();
+        return Phrases.firstOf(sorted, MOST);
     }
 }

@@ -106,9 +106,6 @@ record LossCauses(Map<String, String> before, Map<String, String> after) {
 
     private static List<String> list(Map<String, String> configs, String name) {
         String value = configs.getOrDefault(name, "");
-        return Arrays.stream((name.equals("cleanup.policy") ? value.toLowerCase(Locale.ROOT) : value).split(",", -1))
-                .map(String::strip)
-                .filter(element -> !element.isEmpty())
-                .toList();
+        return SettingText.elements(name.equals("cleanup.policy") ? value.toLowerCase(Locale.ROOT) : value);
     }
 }

@@ -13,6 +13,7 @@ import io.minikafka.common.acl.AclPermission;
 import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.text.Phrases;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -147,10 +148,8 @@ record AclCopy(boolean hasAcls, boolean hasGroups, TargetCluster cluster) {
 
     private static void name(Consumer<String> report, String what, Collection<Acl> acls) {
         if (!acls.isEmpty()) {
-            List<String> named =
-                    acls.stream().map(Acl::toString).sorted().limit(MAX_NAMED).toList();
-            report.accept(what + ": " + String.join(", ", named)
-                    + (acls.size() > MAX_NAMED ? " and " + (acls.size() - MAX_NAMED) + " more" : ""));
+            List<String> sorted = acls.stream().map(Acl::toString).sorted().toList();
+            report.accept(what + ": " + Phrases.firstOf(sorted, MAX_NAMED));
         }
     }
 }

@@ -1,9 +1,9 @@
 package io.minikafka.broker.feature.mirror;
 
+import io.minikafka.common.text.Phrases;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Keeps the messages of a mirror short, however many topics and groups it has. */
@@ -26,8 +26,7 @@ final class ShortLists {
     }
 
     static String some(Collection<String> names) {
-        String first = names.stream().limit(MAX_NAMES).collect(Collectors.joining(", "));
-        return names.size() > MAX_NAMES ? first + " and " + (names.size() - MAX_NAMES) + " more" : first;
+        return Phrases.firstOf(names, MAX_NAMES);
     }
 
     static List<String> limited(List<String> warnings) {

@@ -11,6 +11,7 @@ import io.minikafka.common.schema.SchemaOption;
 import io.minikafka.common.schema.SchemaReference;
 import io.minikafka.common.schema.SchemaVersion;
 import io.minikafka.common.schema.SubjectSettings;
+import io.minikafka.common.text.Phrases;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -57,7 +58,7 @@ record SchemaReads(SchemaState state, Access access) {
         if (!subject.isEmpty()) {
             Subjects.requireRead(state, access, subject);
         }
-        String name = id.isPresent() ? "id " + id.getAsInt() : "guid " + shown(guid.orElseThrow());
+        String name = id.isPresent() ? "id " + id.getAsInt() : "guid " + Phrases.shortened(guid.orElseThrow(), 40);
         List<Version> all = (id.isPresent()
                         ? state.withId(id.getAsInt())
                         : state.withGuid(guid.orElseThrow().toLowerCase(Locale.ROOT)))
@@ -73,10 +74,6 @@ record SchemaReads(SchemaState state, Access access) {
             throw Subjects.refusalOfId(access, all.get(0).subject(), name);
         }
         return visible;
-    }
-
-    private static String shown(String guid) {
-        return guid.length() <= 40 ? guid : guid.substring(0, 40) + "…";
     }
 
     private Stream<Version> visible(Stream<Version> versions) {

@@ -9,6 +9,7 @@ import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.text.Phrases;
 import java.util.List;
 import java.util.Optional;
 
@@ -159,7 +160,6 @@ public final class RequestChecks {
     }
 
     private static String shown(String value) {
-        String text = value.length() > 80 ? value.substring(0, 80) + "…" : value;
-        return "\"" + text + "\" (" + value.length() + " characters)";
+        return "\"" + Phrases.shortened(value, 80) + "\" (" + value.length() + " characters)";
     }
 }

@@ -1,5 +1,6 @@
 package io.minikafka.broker.group.model;
 
+import io.minikafka.common.text.Phrases;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -24,7 +25,9 @@ public final class TopicChange {
 
     private static Optional<Cause> one(String name, GroupTopic before, GroupTopic after) {
         if (before == null) {
-            return cause(Cause.Kind.TOPIC_CREATED, name + " was created with " + partitions(after.partitionCount()));
+            return cause(
+                    Cause.Kind.TOPIC_CREATED,
+                    name + " was created with " + Phrases.count(after.partitionCount(), "partition"));
         }
         if (after == null) {
             return cause(Cause.Kind.TOPIC_DELETED, name + " was deleted");
@@ -40,11 +43,8 @@ public final class TopicChange {
                                 + (before.partitionCount() < after.partitionCount()
                                         ? " grew from "
                                         : " was taken back from ")
-                                + before.partitionCount() + " to " + partitions(after.partitionCount()));
-    }
-
-    private static String partitions(int count) {
-        return count == 1 ? "1 partition" : count + " partitions";
+                                + before.partitionCount() + " to "
+                                + Phrases.count(after.partitionCount(), "partition"));
     }
 
     private static Optional<Cause> cause(Cause.Kind kind, String detail) {

@@ -1,6 +1,7 @@
 package io.minikafka.broker.group.store;
 
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.text.Phrases;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -75,8 +76,6 @@ public final class GroupLog {
                 first = last + 1;
             }
         }
-        return words.size() <= MAX_RANGES
-                ? String.join(", ", words)
-                : String.join(", ", words.subList(0, MAX_RANGES)) + " and " + (words.size() - MAX_RANGES) + " more";
+        return Phrases.firstOf(words, MAX_RANGES);
     }
 }

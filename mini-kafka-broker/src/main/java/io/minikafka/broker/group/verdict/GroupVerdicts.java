@@ -4,6 +4,7 @@ import io.minikafka.common.CopyGroup;
 import io.minikafka.common.Redrive;
 import io.minikafka.common.api.DescribeGroups;
 import io.minikafka.common.api.PartitionLag;
+import io.minikafka.common.text.Phrases;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -11,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.Collectors;
 
 /**
  * Gives each group the most urgent verdict of its members and partitions. Every call is also a sample, so requests and metrics share one history.
@@ -122,15 +122,11 @@ public final class GroupVerdicts {
         if (alike.get(0).code() != VerdictCode.STALLED) {
             return " (" + alike.size() + " partitions are affected)";
         }
-        return alike.stream()
-                .limit(MAX_NAMED_OFFSETS)
+        List<String> offsets = alike.stream()
                 .map(finding -> finding.partition().partition + ":" + offset(finding))
-                .collect(Collectors.joining(
-                        ", ",
-                        "; the cause is probably at or after one of these offsets: ",
-                        alike.size() > MAX_NAMED_OFFSETS
-                                ? " and " + (alike.size() - MAX_NAMED_OFFSETS) + " more"
-                                : ""));
+                .toList();
+        return "; the cause is probably at or after one of these offsets: "
+                + Phrases.firstOf(offsets, MAX_NAMED_OFFSETS);
     }
 
     private static long perMinute(List<Trend> trends, ToDoubleFunction<Trend> perMs) {

@@ -3,6 +3,7 @@ package io.minikafka.broker.topic.config;
 import io.minikafka.common.config.Parser;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.text.Phrases;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -75,7 +76,7 @@ public final class TopicNameRule {
         }
         String[] actual = DOT.split(name, -1);
         if (actual.length != parts.size()) {
-            throw refused(name, "it has " + count(actual.length) + " instead of " + parts.size());
+            throw refused(name, "it has " + Phrases.count(actual.length, "part") + " instead of " + parts.size());
         }
         for (int i = 0; i < actual.length; i++) {
             String part = parts.get(i);
@@ -87,10 +88,6 @@ public final class TopicNameRule {
                                 + (isPlaceholder ? "a-z and 0-9, words joined by " + words.joint : part));
             }
         }
-    }
-
-    private static String count(int parts) {
-        return parts == 1 ? "1 part" : parts + " parts";
     }
 
     private BrokerException refused(String name, String why) {

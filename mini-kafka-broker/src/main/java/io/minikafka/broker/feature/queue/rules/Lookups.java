@@ -7,10 +7,10 @@ import io.minikafka.common.api.DescribeQueues;
 import io.minikafka.common.api.ListOffsets;
 import io.minikafka.common.api.Metadata;
 import io.minikafka.common.api.QueueDefaults;
+import io.minikafka.common.config.SettingText;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.RpcError;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -98,11 +98,7 @@ record Lookups(QueueCalls calls) {
 
     /** The groups that must finish a record of the topic before it is deleted. */
     List<String> consumedBy(String topic) {
-        String groups = value(topicConfigs(topic), QueueDefaults.CONSUMED_BY);
-        return Arrays.stream(groups.split(",", -1))
-                .map(String::strip)
-                .filter(group -> !group.isEmpty())
-                .toList();
+        return SettingText.elements(value(topicConfigs(topic), QueueDefaults.CONSUMED_BY));
     }
 
     /** Empty text if there is no such config. */

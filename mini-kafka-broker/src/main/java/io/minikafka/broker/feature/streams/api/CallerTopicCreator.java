@@ -11,6 +11,7 @@ import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.CreateTopics;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.text.Phrases;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -38,8 +39,7 @@ record CallerTopicCreator(Dispatcher dispatcher, Client client) implements Topic
         client.onLoop(() -> dispatcher.dispatchPart(client, ApiMethod.CREATE_TOPICS, request, new Outcome(refusal)));
         return refusal.completeOnTimeout(
                         Optional.of("there was no result within " + TIMEOUT_S + " s"), TIMEOUT_S, TimeUnit.SECONDS)
-                .thenApply(reason -> reason.map(
-                        text -> text.length() > MAX_REASON_CHARS ? text.substring(0, MAX_REASON_CHARS) + "…" : text));
+                .thenApply(reason -> reason.map(text -> Phrases.shortened(text, MAX_REASON_CHARS)));
     }
 
     private record Outcome(CompletableFuture<Optional<String>> refusal) implements Responder<ApiMessage> {

@@ -1,7 +1,7 @@
 package io.minikafka.broker.feature.streams.core;
 
+import io.minikafka.common.text.Phrases;
 import java.util.Collection;
-import java.util.stream.Collectors;
 
 /**
  * Why a streams group does not process records.
@@ -37,7 +37,6 @@ public record Status(Code code, String detail, boolean isCreationRefused) {
 
     /** Joins the first few of {@code items} for a message. */
     static String listed(Collection<String> items) {
-        return items.stream().limit(MAX_LISTED).collect(Collectors.joining(", "))
-                + (items.size() > MAX_LISTED ? " and " + (items.size() - MAX_LISTED) + " more" : "");
+        return Phrases.firstOf(items, MAX_LISTED);
     }
 }
