@@ -1,6 +1,7 @@
 package io.minikafka.broker.cluster;
 
 import io.minikafka.broker.cluster.replica.BrokerConnections;
+import io.minikafka.broker.overload.Busy;
 import io.minikafka.broker.overload.ClientKey;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.api.ApiMessage;
@@ -250,11 +251,7 @@ public final class Peers implements AutoCloseable {
     }
 
     void disconnect(InetSocketAddress address) {
-        try {
-            loop.execute(() -> close(address));
-        } catch (RejectedExecutionException e) {
-            return; // this broker stops, and has closed all
-        }
+        Busy.offer(loop, () -> close(address)); // a broker that stops has closed all
     }
 
     private void close(InetSocketAddress address) {

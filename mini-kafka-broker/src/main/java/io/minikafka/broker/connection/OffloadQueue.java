@@ -1,5 +1,6 @@
 package io.minikafka.broker.connection;
 
+import io.minikafka.broker.overload.Busy;
 import io.minikafka.broker.overload.ClientKey;
 import io.minikafka.broker.overload.FairExecutor;
 import java.lang.management.ManagementFactory;
@@ -75,9 +76,7 @@ public final class OffloadQueue {
 
     private static Executor orInline(Executor tasks) {
         return task -> {
-            try {
-                tasks.execute(task);
-            } catch (RejectedExecutionException e) {
+            if (!Busy.offer(tasks, task)) {
                 task.run();
             }
         };

@@ -2,6 +2,7 @@ package io.minikafka.broker.coordinator;
 
 import io.minikafka.broker.coordinator.CoordinatorThread.Answer;
 import io.minikafka.broker.health.PeriodicTasks;
+import io.minikafka.broker.overload.Busy;
 import io.minikafka.broker.overload.ClientKey;
 import io.minikafka.broker.overload.TwoLevelExecutor;
 import io.minikafka.broker.security.Access;
@@ -23,7 +24,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
@@ -177,7 +177,7 @@ public final class CoordinatorRuntime<S extends CoordinatorShard> {
         }
         running.put(partition, next);
         loads.add(next);
-        if (loads.size() == 1 && !readsLater()) {
+        if (loads.size() == 1 && !Busy.offer(owner, this::readNext)) {
             readNext();
         }
         return next.loaded;
@@ -192,17 +192,7 @@ public final class CoordinatorRuntime<S extends CoordinatorShard> {
             if (more) {
                 loads.add(next);
             }
-        } while (!loads.isEmpty() && !readsLater());
-    }
-
-    /** Returns false if the owner's queue is full. */
-    private boolean readsLater() {
-        try {
-            owner.execute(this::readNext);
-            return true;
-        } catch (RejectedExecutionException e) {
-            return false;
-        }
+        } while (!loads.isEmpty() && !Busy.offer(owner, this::readNext));
     }
 
     private boolean read(Running next) {

@@ -7,6 +7,7 @@ import io.minikafka.broker.connection.ListenerScope;
 import io.minikafka.broker.connection.LoopShare;
 import io.minikafka.broker.connection.Peer;
 import io.minikafka.broker.connection.ServedConnection;
+import io.minikafka.broker.overload.Busy;
 import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.ClientLogin;
 import io.minikafka.broker.request.RequestLog;
@@ -33,7 +34,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -434,9 +434,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Serve
             task.run();
             return;
         }
-        try {
-            channel.eventLoop().execute(() -> loopShare.run(bytes, task));
-        } catch (RejectedExecutionException e) {
+        if (!Busy.offer(channel.eventLoop(), () -> loopShare.run(bytes, task))) {
             LOG.debug("The network has ended before an answer to {}", channel.remoteAddress());
         }
     }

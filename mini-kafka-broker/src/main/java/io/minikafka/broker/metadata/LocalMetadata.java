@@ -230,12 +230,7 @@ public final class LocalMetadata implements MetadataStore {
 
     /** Applies what waits after the tasks that the owner has already, which may add more. Returns false if its queue is full. */
     private boolean appliesLater() {
-        try {
-            owner.execute(this::applyWaiting);
-            return true;
-        } catch (RejectedExecutionException e) {
-            return false;
-        }
+        return Busy.offer(owner, this::applyWaiting);
     }
 
     private void applyWaiting() {

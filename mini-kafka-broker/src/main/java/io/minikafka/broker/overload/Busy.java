@@ -7,7 +7,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 
-/** What a client is told when the queue of a thread is full or closed. The client may try again. */
+/** What happens when the queue of a thread is full or closed. A client that is refused for this may try again. */
 public final class Busy {
     private Busy() {}
 
@@ -15,6 +15,16 @@ public final class Busy {
     public static BrokerException with(String what, Throwable cause) {
         return new BrokerException(
                 ErrorCode.COORDINATOR_NOT_AVAILABLE, "too many " + what + " at once, or the broker stops", cause);
+    }
+
+    /** Queues the task for the thread. Returns false if the thread rejects it. */
+    public static boolean offer(Executor thread, Runnable task) {
+        try {
+            thread.execute(task);
+            return true;
+        } catch (RejectedExecutionException e) {
+            return false;
+        }
     }
 
     /** Runs the task on the thread. If the thread rejects it, the future fails with this refusal. */

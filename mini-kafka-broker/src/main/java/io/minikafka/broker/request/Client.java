@@ -6,6 +6,7 @@ import io.minikafka.broker.connection.ListenerScope;
 import io.minikafka.broker.connection.LoopShare;
 import io.minikafka.broker.connection.Peer;
 import io.minikafka.broker.group.model.MemberConnection;
+import io.minikafka.broker.overload.Busy;
 import io.minikafka.broker.overload.ClientKey;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.security.Quotas;
@@ -244,9 +245,7 @@ public final class Client implements MemberConnection {
     }
 
     private void execute(Runnable task) {
-        try {
-            channel.eventLoop().execute(task);
-        } catch (RejectedExecutionException e) {
+        if (!Busy.offer(channel.eventLoop(), task)) {
             LOG.debug("The network has ended before an answer to {}", channel.remoteAddress());
         }
     }

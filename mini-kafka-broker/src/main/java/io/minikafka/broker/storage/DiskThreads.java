@@ -1,10 +1,10 @@
 package io.minikafka.broker.storage;
 
+import io.minikafka.broker.overload.Busy;
 import io.minikafka.broker.overload.ClientKey;
 import io.minikafka.broker.overload.FairSemaphore;
 import io.minikafka.common.TopicPartition;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -48,9 +48,7 @@ public final class DiskThreads {
     }
 
     private void start(Runnable task, FairSemaphore.Permit permit) {
-        try {
-            threads.execute(() -> run(task, permit));
-        } catch (RejectedExecutionException e) {
+        if (!Busy.offer(threads, () -> run(task, permit))) {
             run(task, permit);
         }
     }

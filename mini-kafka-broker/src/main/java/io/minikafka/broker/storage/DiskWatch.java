@@ -1,5 +1,6 @@
 package io.minikafka.broker.storage;
 
+import io.minikafka.broker.overload.Busy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -12,7 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
@@ -154,9 +154,7 @@ public final class DiskWatch {
     private void probe(Executor thread, AtomicLong waitingSince) {
         long since = waitingSince.compareAndExchange(NOT_WAITING, tickNanos);
         if (since == NOT_WAITING) {
-            try {
-                thread.execute(() -> waitingSince.set(NOT_WAITING));
-            } catch (RejectedExecutionException stoppedOrFull) {
+            if (!Busy.offer(thread, () -> waitingSince.set(NOT_WAITING))) {
                 waitingSince.set(NOT_WAITING);
             }
         } else if (tickNanos - since >= NOTABLE_NANOS && tickNanos - since <= timeoutNanos) {

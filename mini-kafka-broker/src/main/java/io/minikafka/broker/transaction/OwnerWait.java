@@ -1,8 +1,8 @@
 package io.minikafka.broker.transaction;
 
 import io.minikafka.broker.coordinator.CoordinatorClock;
+import io.minikafka.broker.overload.Busy;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
 /** Waits for one thing after the other, and goes on on the coordinator's owner. On the owner only. */
@@ -27,18 +27,12 @@ final class OwnerWait {
         // The timer goes on if the owner's queue has no room when the future is done.
         after(CHECK_NANOS, () -> until(future, task));
         Runnable waiting = next;
-        future.whenComplete((value, failure) -> {
-            try {
-                context.owner().execute(() -> {
-                    if (next == waiting) {
-                        cancel();
-                        task.run();
-                    }
-                });
-            } catch (RejectedExecutionException e) {
-                // the timer goes on
+        future.whenComplete((value, failure) -> Busy.offer(context.owner(), () -> {
+            if (next == waiting) {
+                cancel();
+                task.run();
             }
-        });
+        }));
     }
 
     void after(long nanos, Runnable task) {

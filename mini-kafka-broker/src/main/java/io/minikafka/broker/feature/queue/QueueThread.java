@@ -3,6 +3,7 @@ package io.minikafka.broker.feature.queue;
 import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.coordinator.CoordinatorClock;
 import io.minikafka.broker.feature.queue.core.QueueTime;
+import io.minikafka.broker.overload.Busy;
 import io.minikafka.broker.overload.ClientKey;
 import io.minikafka.broker.overload.FairExecutor;
 import io.minikafka.common.error.BrokerException;
@@ -106,9 +107,7 @@ final class QueueThread implements Executor {
     }
 
     private void runEventsLater() {
-        try {
-            owner.execute(this::runEvents);
-        } catch (RejectedExecutionException e) {
+        if (!Busy.offer(owner, this::runEvents)) {
             LOG.debug("The queues have stopped");
         }
     }
