@@ -181,10 +181,8 @@ final class GroupLoader {
     }
 
     private static ClassicMembers classic(JsonObject in) {
-        Map<String, Integer> epochs = new TreeMap<>();
-        for (JsonObject member : in.listOrEmpty("epochs", one -> one)) {
-            epochs.put(member.string("memberId"), member.int32("epoch"));
-        }
+        Map<String, Integer> epochs =
+                new TreeMap<>(in.mapOrEmpty("epochs", one -> one.string("memberId"), one -> one.int32("epoch")));
         return ClassicMembers.stable(
                 new ClassicMembers.Generation(
                         in.int32("generation"),

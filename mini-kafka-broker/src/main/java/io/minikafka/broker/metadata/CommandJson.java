@@ -41,30 +41,23 @@ public final class CommandJson {
         }
         if (in.has("alterConfigs")) {
             return new AlterConfigs(
-                    in.string("alterConfigs"),
-                    TopicJson.readConfigs(in.object("set")),
-                    Set.copyOf(in.strings("unset")),
-                    readExpected(in));
+                    in.string("alterConfigs"), in.texts("set"), Set.copyOf(in.strings("unset")), readExpected(in));
         }
         if (in.has("alterBrokerConfigs")) {
             return new AlterBrokerConfigs(
                     in.int32("alterBrokerConfigs", BrokerConfigs.ALL, Integer.MAX_VALUE),
-                    TopicJson.readConfigs(in.object("set")),
+                    in.texts("set"),
                     Set.copyOf(in.strings("unset")));
         }
         if (in.has("alterGroupConfigs")) {
             return new AlterGroupConfigs(
-                    in.string("alterGroupConfigs"),
-                    TopicJson.readConfigs(in.object("set")),
-                    Set.copyOf(in.strings("unset")),
-                    readExpected(in));
+                    in.string("alterGroupConfigs"), in.texts("set"), Set.copyOf(in.strings("unset")), readExpected(in));
         }
         if (in.has("deleteTopic")) {
             return new DeleteTopic(in.string("deleteTopic"), in.string("topicId", ""));
         }
         if (in.has("finishRestore")) {
-            return new FinishRestore(
-                    in.string("finishRestore"), in.string("topicId"), TopicJson.readConfigs(in.object("set")));
+            return new FinishRestore(in.string("finishRestore"), in.string("topicId"), in.texts("set"));
         }
         if (in.has("security")) {
             return new ChangeSecurity(SecurityJson.readChange(in.object("security")));
@@ -135,7 +128,7 @@ public final class CommandJson {
     }
 
     private static Optional<Map<String, String>> readExpected(JsonObject in) {
-        return in.has("expected") ? Optional.of(TopicJson.readConfigs(in.object("expected"))) : Optional.empty();
+        return in.has("expected") ? Optional.of(in.texts("expected")) : Optional.empty();
     }
 
     private static void writeExpected(JsonGenerator out, Optional<Map<String, String>> expected) throws IOException {

@@ -51,9 +51,8 @@ public final class EntryJson {
             return new PutPartition(id, TopicJson.readPartition(put));
         }
         if (in.has("leaveIsrs")) {
-            Map<String, List<Integer>> leaders = new TreeMap<>();
-            in.list("topics", topic -> topic)
-                    .forEach(topic -> leaders.put(topic.string("name"), topic.int32s("leaders")));
+            Map<String, List<Integer>> leaders =
+                    new TreeMap<>(in.map("topics", topic -> topic.string("name"), topic -> topic.int32s("leaders")));
             return new MetadataChange.LeaveIsrs(in.int32("leaveIsrs"), leaders);
         }
         if (in.has("putBroker")) {
@@ -63,10 +62,10 @@ public final class EntryJson {
             return new RemoveBroker(in.int32("removeBroker"));
         }
         if (in.has("putBrokerConfigs")) {
-            return new PutBrokerConfigs(in.int32("putBrokerConfigs"), TopicJson.readConfigs(in.object("configs")));
+            return new PutBrokerConfigs(in.int32("putBrokerConfigs"), in.texts("configs"));
         }
         if (in.has("putGroupConfigs")) {
-            return new PutGroupConfigs(in.string("putGroupConfigs"), TopicJson.readConfigs(in.object("configs")));
+            return new PutGroupConfigs(in.string("putGroupConfigs"), in.texts("configs"));
         }
         if (in.has("security")) {
             return new ChangeSecurity(SecurityJson.readChange(in.object("security")));

@@ -15,10 +15,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -81,21 +79,15 @@ public final class MetadataJson {
     }
 
     private static GroupConfigs readGroupConfigs(JsonObject in) {
-        Map<String, Map<String, String>> byGroup = new HashMap<>();
-        for (JsonObject group : in.listOrEmpty("groupConfigs", object -> object)) {
-            byGroup.put(group.string("group"), TopicJson.readConfigs(group.object("configs")));
-        }
-        return GroupConfigs.EMPTY.with(byGroup);
+        return GroupConfigs.EMPTY.with(
+                in.mapOrEmpty("groupConfigs", group -> group.string("group"), group -> group.texts("configs")));
     }
 
     private static BrokerConfigs readBrokerConfigs(JsonObject in) {
-        Map<Integer, Map<String, String>> byBroker = new HashMap<>();
-        for (JsonObject broker : in.listOrEmpty("brokerConfigs", object -> object)) {
-            byBroker.put(
-                    broker.int32("broker", BrokerConfigs.ALL, Integer.MAX_VALUE),
-                    TopicJson.readConfigs(broker.object("configs")));
-        }
-        return new BrokerConfigs(byBroker);
+        return new BrokerConfigs(in.mapOrEmpty(
+                "brokerConfigs",
+                broker -> broker.int32("broker", BrokerConfigs.ALL, Integer.MAX_VALUE),
+                broker -> broker.texts("configs")));
     }
 
     static BrokerImage readBroker(JsonObject in) {

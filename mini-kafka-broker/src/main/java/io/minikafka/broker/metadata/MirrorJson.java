@@ -6,7 +6,6 @@ import io.minikafka.common.mirror.MirrorState;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -84,7 +83,7 @@ final class MirrorJson {
     }
 
     private static Optional<Map<String, String>> readSourceConfig(JsonObject in) {
-        return in.has(SOURCE_CONFIG) ? Optional.of(TopicJson.readConfigs(in.object(SOURCE_CONFIG))) : Optional.empty();
+        return in.has(SOURCE_CONFIG) ? Optional.of(in.texts(SOURCE_CONFIG)) : Optional.empty();
     }
 
     static void writeFields(JsonGenerator out, MirrorImage mirror) throws IOException {
@@ -131,20 +130,17 @@ final class MirrorJson {
     }
 
     private static Map<Integer, TopicMirror.Progress> readProgress(JsonObject in) {
-        Map<Integer, TopicMirror.Progress> progress = new HashMap<>();
-        for (JsonObject one : in.listOrEmpty("progress", object -> object)) {
-            progress.put(
-                    one.int32("partition"),
-                    new TopicMirror.Progress(
-                            one.int32("sourceEpoch"),
-                            one.int64("missedOffsets"),
-                            one.int32(
-                                    "sourceBroker",
-                                    TopicMirror.Progress.SEVERAL_BROKERS,
-                                    Integer.MAX_VALUE,
-                                    TopicMirror.Progress.NO_BROKER)));
-        }
-        return progress;
+        return in.mapOrEmpty(
+                "progress",
+                one -> one.int32("partition"),
+                one -> new TopicMirror.Progress(
+                        one.int32("sourceEpoch"),
+                        one.int64("missedOffsets"),
+                        one.int32(
+                                "sourceBroker",
+                                TopicMirror.Progress.SEVERAL_BROKERS,
+                                Integer.MAX_VALUE,
+                                TopicMirror.Progress.NO_BROKER)));
     }
 
     private static void writeProgress(JsonGenerator out, Map<Integer, TopicMirror.Progress> progress)
@@ -160,11 +156,7 @@ final class MirrorJson {
     }
 
     private static Map<Integer, String> readStopped(JsonObject in) {
-        Map<Integer, String> stopped = new HashMap<>();
-        for (JsonObject one : in.list("stopped", object -> object)) {
-            stopped.put(one.int32("partition"), one.string("reason"));
-        }
-        return stopped;
+        return in.map("stopped", one -> one.int32("partition"), one -> one.string("reason"));
     }
 
     private static void writeStopped(JsonGenerator out, Map<Integer, String> stopped) throws IOException {
@@ -213,7 +205,7 @@ final class MirrorJson {
                         topicId,
                         in.int32("partitions"),
                         TopicJson.readInitialPartitions(in),
-                        TopicJson.readConfigs(in.object("configs")));
+                        in.texts("configs"));
             case "stop" -> new MirrorCommand.Stop(mirror, topic, topicId, readStopped(in));
             default -> throw in.wrong("action", "a command for mirrors");
         };

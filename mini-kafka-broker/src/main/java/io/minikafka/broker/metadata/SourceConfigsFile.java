@@ -17,7 +17,7 @@ final class SourceConfigsFile {
         return image.withSourceConfigs(MetadataJson.read(file, in -> {
             Map<String, Map<String, String>> configs = new TreeMap<>();
             for (String mirror : in.object("mirrors").names()) {
-                configs.put(mirror, TopicJson.readConfigs(in.object("mirrors").object(mirror)));
+                configs.put(mirror, in.object("mirrors").texts(mirror));
             }
             return configs;
         }));

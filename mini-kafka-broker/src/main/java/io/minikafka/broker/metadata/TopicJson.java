@@ -6,9 +6,7 @@ import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
 import java.io.IOException;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Topics and their partitions as JSON. Without a cluster, nothing is written about partitions but their number. */
@@ -29,7 +27,7 @@ final class TopicJson {
                 in.string("topicId"),
                 replicas,
                 in.int32("replicationFactor", -1, Integer.MAX_VALUE, 1), // older versions did not write it
-                readConfigs(in.object("configs")),
+                in.texts("configs"),
                 in.int64("createdMs", 0, Long.MAX_VALUE, TopicImage.UNKNOWN),
                 in.has("mirror") ? Optional.of(MirrorJson.readOfTopic(in.object("mirror"))) : Optional.empty(),
                 readInitialPartitions(in),
@@ -39,12 +37,6 @@ final class TopicJson {
 
     static int readInitialPartitions(JsonObject in) {
         return in.int32("initialPartitions", 0, Integer.MAX_VALUE, 0);
-    }
-
-    static Map<String, String> readConfigs(JsonObject in) {
-        Map<String, String> configs = new HashMap<>();
-        in.names().forEach(name -> configs.put(name, in.string(name)));
-        return configs;
     }
 
     static PartitionImage readPartition(JsonObject in) {

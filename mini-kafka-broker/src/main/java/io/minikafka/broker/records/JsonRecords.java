@@ -15,9 +15,7 @@ import io.minikafka.common.record.RecordBatch;
 import io.minikafka.common.record.RecordBatches;
 import io.minikafka.common.record.RecordCursor;
 import io.minikafka.common.rpc.Json;
-import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -196,11 +194,7 @@ public final class JsonRecords {
 
     private static long sizeOf(JsonRecord record, long maxQuickBytes) {
         CountingStream counter = new CountingStream(maxQuickBytes);
-        try {
-            Json.write(counter, record);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Json.writeToMemory(counter, record);
         return counter.count + 1; // and a comma
     }
 

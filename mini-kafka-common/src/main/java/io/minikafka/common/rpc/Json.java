@@ -214,12 +214,17 @@ public final class Json {
     /** One value in UTF-8. */
     public static byte[] bytes(Writer value) {
         ByteArrayOutputStream out = new ByteArrayOutputStream(128);
+        writeToMemory(out, value);
+        return out.toByteArray();
+    }
+
+    /** Writes one value to a stream that cannot fail. */
+    public static void writeToMemory(OutputStream out, Writer value) {
         try {
             write(out, value);
         } catch (IOException e) {
             throw new UncheckedIOException(e); // in memory nothing can fail but the value itself
         }
-        return out.toByteArray();
     }
 
     /** What {@link Reader} has read. */

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -219,6 +220,26 @@ public final class JsonObject implements Json.Writer {
     /** As {@link #list}, empty where the field is absent or null. */
     public <T> List<T> listOrEmpty(String name, Function<JsonObject, T> element) {
         return has(name) ? list(name, element) : List.of();
+    }
+
+    /** The elements of a list of objects, each with its key. Of elements with the same key, the last one counts. */
+    public <K, V> Map<K, V> map(String name, Function<JsonObject, K> key, Function<JsonObject, V> value) {
+        Map<K, V> result = new HashMap<>();
+        list(name, element -> result.put(key.apply(element), value.apply(element)));
+        return result;
+    }
+
+    /** As {@link #map}, empty where the field is absent or null. */
+    public <K, V> Map<K, V> mapOrEmpty(String name, Function<JsonObject, K> key, Function<JsonObject, V> value) {
+        return has(name) ? map(name, key, value) : Map.of();
+    }
+
+    /** An object whose fields are all strings. */
+    public Map<String, String> texts(String name) {
+        JsonObject object = object(name);
+        Map<String, String> result = new HashMap<>();
+        object.names().forEach(key -> result.put(key, object.string(key)));
+        return result;
     }
 
     public List<String> strings(String name) {

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * What a member of a streams group has besides its partitions, which are those of its active tasks.
@@ -96,7 +97,7 @@ record StreamsDetails(
                 in.string("processId"),
                 endpoint.map(one -> new Endpoint(one.string("host"), one.int32("port"))),
                 Optional.ofNullable(in.string("rack", null)),
-                TopologyRecord.readMap(in.object("tags")));
+                new TreeMap<>(in.texts("tags")));
         return new StreamsDetails(
                 process,
                 readTasks(in.object("standby")),

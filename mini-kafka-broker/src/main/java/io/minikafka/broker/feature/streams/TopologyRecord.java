@@ -173,12 +173,6 @@ final class TopologyRecord {
                 in.string("name"),
                 in.int32("partitions"),
                 in.int32("replicationFactor"),
-                readMap(in.object("configs")));
-    }
-
-    static Map<String, String> readMap(JsonObject in) {
-        Map<String, String> map = new TreeMap<>();
-        in.names().forEach(name -> map.put(name, in.string(name)));
-        return map;
+                new TreeMap<>(in.texts("configs")));
     }
 }

@@ -10,8 +10,6 @@ import io.minikafka.common.rpc.RpcError;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufOutputStream;
 import io.netty.buffer.Unpooled;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -140,11 +138,7 @@ final class StreamEvents {
         ByteBuf out = Unpooled.buffer(256);
         out.writeCharSequence(head, StandardCharsets.UTF_8);
         out.writeCharSequence("data: ", StandardCharsets.UTF_8);
-        try {
-            Json.write(new ByteBufOutputStream(out), data);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e); // cannot happen: it writes to memory
-        }
+        Json.writeToMemory(new ByteBufOutputStream(out), data);
         out.writeCharSequence("\n\n", StandardCharsets.UTF_8);
         return out;
     }

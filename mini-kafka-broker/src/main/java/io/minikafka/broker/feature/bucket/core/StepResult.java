@@ -37,20 +37,18 @@ public record StepResult(
     }
 
     public static StepResult read(JsonObject in) {
-        Map<PartitionId, Integer> epochs = new HashMap<>();
-        in.list("leaderEpochs", one -> epochs.put(PointJson.readPartition(one), one.int32("epoch")));
+
         Map<PartitionId, Long> starts = new HashMap<>();
         in.list("leaderEpochs", one -> one).stream()
                 .filter(one -> one.has("startOffset"))
                 .forEach(one -> starts.put(PointJson.readPartition(one), one.int64("startOffset")));
-        Map<PartitionId, String> unsaved = new HashMap<>();
-        in.list("unsaved", one -> unsaved.put(PointJson.readPartition(one), one.string("reason")));
+
         return new StepResult(
                 Set.copyOf(in.list("tags", one -> PointJson.readTag(one, "tag"))),
                 in.int64("metadataVersion"),
-                epochs,
+                in.map("leaderEpochs", PointJson::readPartition, one -> one.int32("epoch")),
                 starts,
-                unsaved,
+                in.map("unsaved", PointJson::readPartition, one -> one.string("reason")),
                 in.list("changes", PointJson::readChange),
                 in.list("tailObjects", PointJson::readObject),
                 Set.copyOf(in.list("cutBack", PointJson::readPartition)),
