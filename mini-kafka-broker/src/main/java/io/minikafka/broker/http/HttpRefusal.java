@@ -5,6 +5,7 @@ import io.minikafka.common.error.ErrorDetail;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
 import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.Map;
 
@@ -83,6 +84,14 @@ public final class HttpRefusal extends RuntimeException {
 
     static HttpRefusal notFound(String path) {
         return new HttpRefusal(HttpResponseStatus.NOT_FOUND, "there is nothing at " + shortened(path));
+    }
+
+    /** @param allowed the methods that the path has, with commas between them */
+    public static HttpRefusal wrongMethod(HttpMethod method, String path, String allowed) {
+        return new HttpRefusal(
+                HttpResponseStatus.METHOD_NOT_ALLOWED,
+                "the method is " + shortened(method.name()) + "; allowed at " + shortened(path) + ": " + allowed,
+                Map.of(HttpHeaderNames.ALLOW, allowed));
     }
 
     /** A bug in the broker. */

@@ -7,15 +7,28 @@ import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.DefaultHttpResponse;
 import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
 
 /** Writes the responses of one connection. On its event loop. */
 record HttpResponses(Channel channel, InstantSource clock) {
+    /** Records may contain scripts that somebody wrote to attack the console. This policy keeps browsers from running them. */
+    private static final String CONTENT_SECURITY_POLICY =
+            "default-src 'self'; script-src 'self'; style-src 'self'; img-src 'self' data:; connect-src 'self';"
+                    + " object-src 'none'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
+
+    private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern(
+                    "EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.US)
+            .withZone(ZoneOffset.UTC);
+
     /** Lets the client send the body. */
     void goOn() {
         channel.writeAndFlush(new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
@@ -55,7 +68,16 @@ record HttpResponses(Channel channel, InstantSource clock) {
             RequestLog.response(channel, call.title() + " " + answer.status());
         }
         answer.headers().forEach((name, value) -> response.headers().set(name, value));
-        ResponseHeaders.add(response.headers(), clock.instant());
+        addCommonHeaders(response.headers());
         HttpUtil.setKeepAlive(response.headers(), call.head().protocolVersion(), keepAlive);
+    }
+
+    /** The headers of every response. They allow only scripts of this broker, and keep other sites from showing its pages. */
+    private void addCommonHeaders(HttpHeaders headers) {
+        headers.set(HttpHeaderNames.DATE, DATE.format(clock.instant()));
+        headers.set(HttpHeaderNames.CONTENT_SECURITY_POLICY, CONTENT_SECURITY_POLICY);
+        headers.set("X-Content-Type-Options", "nosniff");
+        headers.set("Referrer-Policy", "no-referrer");
+        headers.set("Cross-Origin-Resource-Policy", "same-origin");
     }
 }

@@ -1,10 +1,8 @@
 package io.minikafka.broker.http;
 
-import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
@@ -105,10 +103,6 @@ public final class Router {
                         ? Stream.of("GET", "HEAD")
                         : Stream.of(route.method().name()))
                 .collect(Collectors.joining(", "));
-        return new HttpRefusal(
-                HttpResponseStatus.METHOD_NOT_ALLOWED,
-                "the method is " + HttpRefusal.shortened(method.name()) + "; allowed at " + HttpRefusal.shortened(path)
-                        + ": " + allowed,
-                Map.of(HttpHeaderNames.ALLOW, allowed));
+        return HttpRefusal.wrongMethod(method, path, allowed);
     }
 }

@@ -46,7 +46,8 @@ public sealed interface MetadataCommand
         return "";
     }
 
-    private static Map<String, String> edited(Map<String, String> before, Map<String, String> set, Set<String> unset) {
+    /** Returns a sorted copy of the configs with these changes. */
+    static Map<String, String> edited(Map<String, String> before, Map<String, String> set, Set<String> unset) {
         Map<String, String> configs = new TreeMap<>(before);
         configs.keySet().removeAll(unset);
         configs.putAll(set);

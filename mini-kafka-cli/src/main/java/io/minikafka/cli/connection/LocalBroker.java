@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 
 /**
@@ -146,16 +145,11 @@ public final class LocalBroker {
         if (!Files.isReadable(certificate)) {
             return false;
         }
-        try {
-            SSLContext context = SSLContext.getInstance("TLS");
-            TrustStore trusted = new TrustStore(certificate, TrustStore.PEM, "");
-            context.init(null, trusted.trustManagers().getTrustManagers(), null);
-            try (SSLSocket socket =
-                    (SSLSocket) context.getSocketFactory().createSocket(broker.getAddress(), broker.getPort())) {
-                socket.setSoTimeout(TIMEOUT_MS);
-                socket.startHandshake();
-                return true;
-            }
+        TrustStore trusted = new TrustStore(certificate, TrustStore.PEM, "");
+        try (SSLSocket socket = (SSLSocket) trusted.sockets().createSocket(broker.getAddress(), broker.getPort())) {
+            socket.setSoTimeout(TIMEOUT_MS);
+            socket.startHandshake();
+            return true;
         } catch (IOException | GeneralSecurityException e) {
             return false;
         }

@@ -39,7 +39,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 import picocli.CommandLine.Option;
 
@@ -196,10 +195,7 @@ final class OtherRegistry {
         if (!config.containsKey(TRUSTED)) {
             return Optional.empty();
         }
-        TrustStore trusted = new TrustStore(Path.of(config.get(TRUSTED)), TrustStore.PEM, "");
-        SSLContext context = SSLContext.getInstance("TLS");
-        context.init(null, trusted.trustManagers().getTrustManagers(), null);
-        return Optional.of(context.getSocketFactory());
+        return Optional.of(new TrustStore(Path.of(config.get(TRUSTED)), TrustStore.PEM, "").sockets());
     }
 
     private void addVersions(String subject, List<String> subjects, Export export) {

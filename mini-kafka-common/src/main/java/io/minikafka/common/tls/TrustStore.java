@@ -9,6 +9,8 @@ import java.security.cert.X509Certificate;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,6 +56,13 @@ public final class TrustStore {
         TrustManagerFactory managers = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         managers.init(load());
         return managers;
+    }
+
+    /** Reads the file, and returns sockets for a client that trusts these certificates and has none of its own. */
+    public SSLSocketFactory sockets() throws IOException, GeneralSecurityException {
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(null, trustManagers().getTrustManagers(), null);
+        return context.getSocketFactory();
     }
 
     KeyStore load() throws IOException, GeneralSecurityException {

@@ -1,6 +1,7 @@
 package io.minikafka.broker.feature.mirror;
 
 import io.minikafka.broker.metadata.GroupConfigs;
+import io.minikafka.broker.metadata.MetadataCommand;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.ArrayList;
@@ -157,13 +158,9 @@ final class ConfigFollower {
                 .cluster()
                 .onLoop(CompletableFuture.completedFuture(name)
                         .thenCompose(one -> alteration.apply(one, ours, set, unset)))
-                .thenRun(() -> followed.computeIfPresent(name, (same, before) -> {
-                    // Does not read the metadata again, because it may already contain an operator's change.
-                    Map<String, String> after = new TreeMap<>(before);
-                    after.keySet().removeAll(unset);
-                    after.putAll(set);
-                    return after;
-                }));
+                // Does not read the metadata again, because it may already contain an operator's change.
+                .thenRun(() ->
+                        followed.computeIfPresent(name, (same, before) -> MetadataCommand.edited(before, set, unset)));
     }
 
     String notCopied(String name) {

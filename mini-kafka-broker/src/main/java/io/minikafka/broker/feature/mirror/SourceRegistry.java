@@ -20,10 +20,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLSocketFactory;
-import javax.net.ssl.TrustManagerFactory;
 
 /**
  * Reads the schema registry of a mirror's source, with the settings in the source config. No message repeats what the server has
@@ -169,11 +167,7 @@ final class SourceRegistry {
 
     private static SSLSocketFactory trusting(String pem) {
         try {
-            TrustManagerFactory managers =
-                    TrustStore.inline(PREFIX + TRUSTED, pem).trustManagers();
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, managers.getTrustManagers(), null);
-            return context.getSocketFactory();
+            return TrustStore.inline(PREFIX + TRUSTED, pem).sockets();
         } catch (IOException | GeneralSecurityException e) {
             throw wrong(PREFIX + TRUSTED + " cannot be read; allowed: certificates in PEM");
         }

@@ -1,10 +1,7 @@
 package io.minikafka.broker.feature.restproxy;
 
 import io.minikafka.broker.http.HttpRefusal;
-import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
-import io.netty.handler.codec.http.HttpResponseStatus;
-import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -107,11 +104,6 @@ record ProxyRequest(
     }
 
     private HttpRefusal wrongMethod(String allowed) {
-        return new HttpRefusal(
-                HttpResponseStatus.METHOD_NOT_ALLOWED,
-                "the method is " + HttpRefusal.shortened(method.name()) + "; allowed at " + HttpRefusal.shortened(path)
-                        + ": " + allowed,
-                Map.of(HttpHeaderNames.ALLOW, allowed),
-                405);
+        return HttpRefusal.wrongMethod(method, path, allowed);
     }
 }
