@@ -103,14 +103,6 @@ public final class FetchedPartitions implements AutoCloseable {
         data.currentLeader.leaderEpoch = named.leaderEpoch;
     }
 
-    private static FetchResponse.NodeEndpoint endpoint(CurrentLeader named) {
-        FetchResponse.NodeEndpoint endpoint = new FetchResponse.NodeEndpoint();
-        endpoint.nodeId = named.id;
-        endpoint.host = named.host;
-        endpoint.port = named.port;
-        return endpoint;
-    }
-
     private void read(SessionPartition partition, Partition log) {
         FetchPartition asked = partition.asked();
         ReaderEpochs.check(log, asked.currentLeaderEpoch);
@@ -200,7 +192,11 @@ public final class FetchedPartitions implements AutoCloseable {
         FetchResponse response = new FetchResponse();
         response.sessionId = session.id();
         response.responses = new ArrayList<>();
-        response.nodeEndpoints = leaders.endpoints(FetchedPartitions::endpoint);
+        response.nodeEndpoints = leaders.endpoints(FetchResponse.NodeEndpoint::new, (named, endpoint) -> {
+            endpoint.nodeId = named.id;
+            endpoint.host = named.host;
+            endpoint.port = named.port;
+        });
         if (reader.isThrottled() && !urgent && session.id() == FetchSession.NO_ID) {
             // As in Apache Kafka: a partition without batches would look as if compaction had emptied it.
             return response;

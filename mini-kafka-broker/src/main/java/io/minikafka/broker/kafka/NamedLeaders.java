@@ -2,7 +2,8 @@ package io.minikafka.broker.kafka;
 
 import io.minikafka.common.error.CurrentLeader;
 import java.util.List;
-import java.util.function.Function;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -20,7 +21,7 @@ public record NamedLeaders(List<CurrentLeader> leaders) {
     }
 
     /** Their addresses, as an answer has them. */
-    public <T> List<T> endpoints(Function<CurrentLeader, T> endpoint) {
-        return leaders.isEmpty() ? List.of() : leaders.stream().map(endpoint).toList();
+    public <T> List<T> endpoints(Supplier<T> empty, BiConsumer<CurrentLeader, T> setter) {
+        return leaders.isEmpty() ? List.of() : Messages.each(leaders, empty, setter);
     }
 }

@@ -102,14 +102,6 @@ public record ProduceApi(TopicRegistry topics, BatchWriter writer, TransactionEn
         return listed;
     }
 
-    private static ProduceResponse.NodeEndpoint endpoint(CurrentLeader named) {
-        ProduceResponse.NodeEndpoint endpoint = new ProduceResponse.NodeEndpoint();
-        endpoint.nodeId = named.id;
-        endpoint.host = named.host;
-        endpoint.port = named.port;
-        return endpoint;
-    }
-
     /** Refuses the two older formats as what they are: their bytes would look like a damaged batch. */
     private static void checkFormat(Partition partition, ByteBuffer records) {
         if (!records.hasRemaining()) {
@@ -154,7 +146,11 @@ public record ProduceApi(TopicRegistry topics, BatchWriter writer, TransactionEn
 
         @Override
         public void appended() {
-            response.nodeEndpoints = leaders.endpoints(ProduceApi::endpoint);
+            response.nodeEndpoints = leaders.endpoints(ProduceResponse.NodeEndpoint::new, (named, endpoint) -> {
+                endpoint.nodeId = named.id;
+                endpoint.host = named.host;
+                endpoint.port = named.port;
+            });
             if (batchingPauseMs > 0 && request.acks != 0 && BatchingPause.isDue(call.turn())) {
                 response.throttleTimeMs = batchingPauseMs;
                 call.dispatcher().requests().pausedForBatching();

@@ -92,13 +92,12 @@ record ShareAcknowledgeApi(TopicRegistry topics, Supplier<Queues> queues, ShareS
                 topic.topicId = id;
                 topic.partitions = partitions;
             });
-            response.nodeEndpoints = leaders.endpoints(named -> {
-                ShareAcknowledgeResponse.NodeEndpoint endpoint = new ShareAcknowledgeResponse.NodeEndpoint();
-                endpoint.nodeId = named.id;
-                endpoint.host = named.host;
-                endpoint.port = named.port;
-                return endpoint;
-            });
+            response.nodeEndpoints =
+                    leaders.endpoints(ShareAcknowledgeResponse.NodeEndpoint::new, (named, endpoint) -> {
+                        endpoint.nodeId = named.id;
+                        endpoint.host = named.host;
+                        endpoint.port = named.port;
+                    });
             return response;
         }
     }

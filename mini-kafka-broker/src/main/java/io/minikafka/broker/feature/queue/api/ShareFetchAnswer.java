@@ -101,7 +101,11 @@ final class ShareFetchAnswer {
             topic.topicId = id;
             topic.partitions = List.copyOf(partitions.values());
         });
-        response.nodeEndpoints = leaders.endpoints(ShareFetchAnswer::endpoint);
+        response.nodeEndpoints = leaders.endpoints(ShareFetchResponse.NodeEndpoint::new, (named, endpoint) -> {
+            endpoint.nodeId = named.id;
+            endpoint.host = named.host;
+            endpoint.port = named.port;
+        });
         return response;
     }
 
@@ -118,13 +122,5 @@ final class ShareFetchAnswer {
         acquired.lastOffset = range.last();
         acquired.deliveryCount = (short) range.deliveryCount();
         return acquired;
-    }
-
-    private static ShareFetchResponse.NodeEndpoint endpoint(CurrentLeader named) {
-        ShareFetchResponse.NodeEndpoint endpoint = new ShareFetchResponse.NodeEndpoint();
-        endpoint.nodeId = named.id;
-        endpoint.host = named.host;
-        endpoint.port = named.port;
-        return endpoint;
     }
 }
