@@ -3,7 +3,6 @@ package io.minikafka.consumer;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.consumer.ownership.Amount;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
@@ -14,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** The assigned partitions and their states. On the polling thread. */
 final class Partitions {
@@ -100,11 +100,8 @@ final class Partitions {
 
     /** The states of these partitions; of all assigned ones if {@code partitions} is empty. */
     List<PartitionState> getOrAll(Collection<TopicPartition> partitions) {
-        List<PartitionState> chosen = new ArrayList<>();
-        for (TopicPartition partition : partitions.isEmpty() ? states.keySet() : partitions) {
-            chosen.add(get(partition));
-        }
-        return chosen;
+        Collection<TopicPartition> chosen = partitions.isEmpty() ? states.keySet() : partitions;
+        return chosen.stream().map(this::get).collect(Collectors.toList());
     }
 
     /** The partition has records or a failure for the application. */

@@ -8,7 +8,6 @@ import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.RpcError;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -16,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Finds the topics of a subscription for {@link GroupMembership}. Subscribed names are created if the broker does so. A
@@ -83,12 +83,8 @@ final class SubscriptionResolver {
             Consumer<List<String>> onTopics,
             Consumer<RuntimeException> onFailure) {
         ask(mine, "all topics", client::refreshAll, onFailure, cluster -> {
-            List<String> matching = new ArrayList<>();
-            for (String topic : excludeInternal ? cluster.topicNames() : cluster.allTopicNames()) {
-                if (pattern.matcher(topic).matches()) {
-                    matching.add(topic);
-                }
-            }
+            List<String> matching = (excludeInternal ? cluster.topicNames() : cluster.allTopicNames())
+                    .stream().filter(pattern.asMatchPredicate()).collect(Collectors.toList());
             if (!Optional.of(matching).equals(before)) {
                 onTopics.accept(matching);
                 membership.subscribe(matching);

@@ -221,9 +221,7 @@ final class GroupLoader {
                 LOG.warn("skipped {} record(s) of __consumer_offsets that this version cannot read: {}", count, what));
         skipped.clear();
         groups.values().removeIf(group -> !group.exists());
-        for (LoadedGroup group : groups.values()) {
-            group.settleConflicts();
-        }
+        groups.values().forEach(LoadedGroup::settleConflicts);
         return groups;
     }
 }

@@ -1,5 +1,6 @@
 package io.minikafka.broker.log;
 
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -60,10 +61,7 @@ final class FlushRotation {
     private int nextTurns() {
         round = (round + 1) % ROUNDS;
         recentCounts[round] = waiting.size();
-        int longest = 0;
-        for (int count : recentCounts) {
-            longest = Math.max(longest, count);
-        }
+        int longest = Arrays.stream(recentCounts).max().orElseThrow();
         return (longest + ROUNDS - 1) / ROUNDS;
     }
 }

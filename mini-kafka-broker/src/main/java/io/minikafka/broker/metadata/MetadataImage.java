@@ -161,10 +161,8 @@ public record MetadataImage(
 
     /** @param configs by mirror; one that is not named gets none */
     MetadataImage withSourceConfigs(Map<String, Map<String, String>> configs) {
-        Map<String, MirrorImage> changed = new TreeMap<>();
-        for (MirrorImage mirror : mirrors.values()) {
-            changed.put(mirror.name(), mirror.withSourceConfig(configs.getOrDefault(mirror.name(), Map.of())));
-        }
+        Map<String, MirrorImage> changed = new TreeMap<>(mirrors);
+        changed.replaceAll((name, mirror) -> mirror.withSourceConfig(configs.getOrDefault(name, Map.of())));
         return withMirrors(changed);
     }
 

@@ -54,9 +54,7 @@ final class StartGate {
     /** The broker has started: its protocols serve all connections, also those that wait. */
     void open() {
         isOpen = true;
-        for (EarlyConnection connection : waiting) {
-            connection.admit();
-        }
+        waiting.forEach(EarlyConnection::admit);
         waiting.clear();
     }
 

@@ -7,7 +7,6 @@ import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -19,6 +18,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,13 +47,10 @@ public record InitialTopics(Topics topics, MetadataStore metadata, Consumer<Supp
      * @throws ConfigException that names the first topic with a wrong form
      */
     public static List<Topics.Spec> parse(String text) {
-        List<Topics.Spec> specs = new ArrayList<>();
-        for (String entry : text.split(";", -1)) {
-            if (!entry.isBlank()) {
-                specs.add(spec(entry.strip()));
-            }
-        }
-        return List.copyOf(specs);
+        return Stream.of(text.split(";", -1))
+                .filter(entry -> !entry.isBlank())
+                .map(entry -> spec(entry.strip()))
+                .toList();
     }
 
     private static Topics.Spec spec(String entry) {

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -123,11 +124,8 @@ final class TopicReplicas {
         }
         logs.deleteMovedLogs(specs.keySet());
         Map<TopicPartition, PartitionLog> opened = logs.openLogs(specs);
-        Map<String, ServedTopic> topics = new HashMap<>();
-        for (TopicImage topic : image.topics().values()) {
-            topics.put(topic.name(), served(topic, opened));
-        }
-        return topics;
+        return image.topics().values().stream()
+                .collect(Collectors.toMap(TopicImage::name, topic -> served(topic, opened)));
     }
 
     /**

@@ -101,13 +101,9 @@ public record LocalPartitions(TopicRegistry topics, GroupCoordinator groups, Ins
      * coordinator abort the producer's next transaction. The transactions in mirrored partitions are those of the source, which ends them.
      */
     private List<Partition> ownPartitions() {
-        List<Partition> own = new ArrayList<>();
-        for (Partition partition : topics.partitions()) {
-            if (topics.leads(partition) && !partition.isMirrored()) {
-                own.add(partition);
-            }
-        }
-        return own;
+        return topics.partitions().stream()
+                .filter(partition -> topics.leads(partition) && !partition.isMirrored())
+                .toList();
     }
 
     /** For how long a transaction has been open here, whether a coordinator knows it or not; 0 if there is none. */

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * The metadata of a cluster as paths with JSON, much as Kafka once had it in ZooKeeper: {@code /controller}, {@code
@@ -56,13 +57,10 @@ final class MetadataTree {
     /** The names directly below a path; empty if there are none. */
     Set<String> children(String path) {
         String prefix = path.equals(ROOT) ? ROOT : path + ROOT;
-        TreeSet<String> names = new TreeSet<>();
-        for (String each : values.keySet()) {
-            if (each.startsWith(prefix)) {
-                names.add(each.substring(prefix.length()).split(ROOT, 2)[0]);
-            }
-        }
-        return names;
+        return values.keySet().stream()
+                .filter(each -> each.startsWith(prefix))
+                .map(each -> each.substring(prefix.length()).split(ROOT, 2)[0])
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     Optional<String> value(String path) {

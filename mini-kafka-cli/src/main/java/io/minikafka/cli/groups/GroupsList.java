@@ -8,6 +8,7 @@ import io.minikafka.cli.terminal.TextTable;
 import io.minikafka.common.CopyGroup;
 import io.minikafka.common.api.DescribeGroups;
 import io.minikafka.common.api.DescribeQueues;
+import io.minikafka.common.api.Lists;
 import io.minikafka.common.api.PartitionLag;
 import io.minikafka.common.rpc.Json;
 import java.util.HashMap;
@@ -125,11 +126,9 @@ public final class GroupsList extends SessionCommand {
                 out.writeBooleanField("lagUnknown", true);
             }
             if (group.streams.isPresent()) {
-                out.writeArrayFieldStart("status");
-                for (DescribeGroups.StreamsStatus status : group.streams.get().status) {
-                    out.writeString(status.code);
-                }
-                out.writeEndArray();
+                List<DescribeGroups.StreamsStatus> status = group.streams.get().status;
+                Lists.writeStrings(
+                        out, "status", status.stream().map(one -> one.code).toList());
             }
             Json.writeIfPresent(out, "verdict", group.verdict.map(verdict -> verdict.code));
         });

@@ -148,13 +148,10 @@ public final class Cluster {
 
     /** The same with the internal ones. */
     public Set<String> allTopicNames() {
-        Set<String> names = new TreeSet<>();
-        for (Topic topic : topics.values()) {
-            if (topic.error == null) {
-                names.add(topic.name);
-            }
-        }
-        return names;
+        return topics.values().stream()
+                .filter(topic -> topic.error == null)
+                .map(topic -> topic.name)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     public Set<Integer> brokerIds() {

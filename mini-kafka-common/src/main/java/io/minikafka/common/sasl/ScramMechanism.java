@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
@@ -35,12 +36,7 @@ public enum ScramMechanism {
     }
 
     public static Optional<ScramMechanism> of(String wireName) {
-        for (ScramMechanism mechanism : values()) {
-            if (mechanism.wireName.equals(wireName)) {
-                return Optional.of(mechanism);
-            }
-        }
-        return Optional.empty();
+        return Stream.of(values()).filter(one -> one.wireName.equals(wireName)).findFirst();
     }
 
     /** Takes milliseconds, as it should: so slow is each guess of somebody who has stolen the keys. */

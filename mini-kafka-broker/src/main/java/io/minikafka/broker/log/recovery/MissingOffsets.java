@@ -94,12 +94,9 @@ public final class MissingOffsets {
     }
 
     private static Optional<Path> firstSegment(Set<Path> paths) {
-        for (Path path : paths) {
-            if (SegmentFiles.baseOffset(path, SegmentFiles.LOG).isPresent()) {
-                return Optional.of(path);
-            }
-        }
-        return Optional.empty();
+        return paths.stream()
+                .filter(path -> SegmentFiles.baseOffset(path, SegmentFiles.LOG).isPresent())
+                .findFirst();
     }
 
     private static long baseOffset(Path segment) {
