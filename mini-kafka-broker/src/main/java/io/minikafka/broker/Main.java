@@ -222,7 +222,7 @@ public final class Main {
     /** The address; for a broker that listens on all addresses, the host setting as the user wrote it. */
     private static String shown(InetSocketAddress address, BrokerConfig config) {
         return address.getAddress().isAnyLocalAddress()
-                ? config.network().host()
+                ? config.listeners().first().host()
                 : address.getAddress().getHostAddress();
     }
 }

@@ -68,8 +68,7 @@ final class RelayedMachines implements QuorumLogContract.Machines {
     }
 
     private static void listen(Machine machine) {
-        NetworkConfig config =
-                new NetworkConfig("127.0.0.1", machine.port, 1, 1 << 20, 1 << 20, 100, 100, Duration.ofMinutes(1));
+        NetworkConfig config = new NetworkConfig(1, 1 << 20, 1 << 20, 100, 100, Duration.ofMinutes(1));
         ProtocolService none = (channel, peer, memory) -> {
             throw new AssertionError("only voters connect");
         };
@@ -87,8 +86,8 @@ final class RelayedMachines implements QuorumLogContract.Machines {
         try {
             machine.port = machine.server
                     .listen(
-                            config.host(),
-                            config.port(),
+                            "127.0.0.1",
+                            machine.port,
                             TestListener.of(new Protocols(none, none, none, Optional.of(counted))))
                     .getPort();
         } catch (IOException e) {

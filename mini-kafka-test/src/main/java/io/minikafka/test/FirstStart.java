@@ -36,7 +36,7 @@ final class FirstStart {
             return;
         }
         Thread loader = new Thread(
-                () -> NetworkServer.newLoops(new NetworkConfig("127.0.0.1", 0, 1, 1, -1, 1, 1, Duration.ofMinutes(1)))
+                () -> NetworkServer.newLoops(new NetworkConfig(1, 1, -1, 1, 1, Duration.ofMinutes(1)))
                         .shutdownGracefully(),
                 "mini-kafka-test-loader");
         loader.setDaemon(true);

@@ -344,7 +344,7 @@ public record BrokerConfig(
         return new BrokerConfig(
                 id,
                 dataDir,
-                network(s, listeners),
+                network(s),
                 tls,
                 security,
                 listeners,
@@ -466,10 +466,8 @@ public record BrokerConfig(
         }
     }
 
-    private static NetworkConfig network(Settings s, Listeners listeners) {
+    private static NetworkConfig network(Settings s) {
         return new NetworkConfig(
-                listeners.first().host(),
-                listeners.first().port(),
                 s.get(NETWORK_THREADS) < 0 ? ThreadCounts.eventLoops() : s.get(NETWORK_THREADS),
                 s.get(REQUEST_MAX_BYTES),
                 s.get(QUEUED_MAX_BYTES),

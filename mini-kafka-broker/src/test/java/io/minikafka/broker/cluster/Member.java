@@ -68,15 +68,14 @@ final class Member {
                 new RequestStats(System::nanoTime), new Offload(List.of(slow), slow), new WaitingRequests(1 << 30));
         dispatcher.with(new ControllerHandlers(mode.requests()));
         RpcService rpc = new RpcService(new JsonRpc(dispatcher), 100 << 20);
-        NetworkConfig network =
-                new NetworkConfig("127.0.0.1", port, 1, 100 << 20, -1, 1000, 1000, Duration.ofMinutes(10));
+        NetworkConfig network = new NetworkConfig(1, 100 << 20, -1, 1000, 1000, Duration.ofMinutes(10));
         server = new NetworkServer(
                 network,
                 FileSystem.local().openFiles(),
                 NetworkServer.newLoops(network),
                 new OpenConnections(BrokerClock.system(), new MemoryBudget(1 << 30)));
-        InetSocketAddress address = server.listen(
-                network.host(), network.port(), TestListener.of(new Protocols(rpc, rpc, rpc, Optional.empty())));
+        InetSocketAddress address =
+                server.listen("127.0.0.1", port, TestListener.of(new Protocols(rpc, rpc, rpc, Optional.empty())));
         new DefaultThreadFactory("start-" + id, true)
                 .newThread(() -> start(address))
                 .start();

@@ -43,7 +43,7 @@ final class RaftRelayTest {
     void start() throws IOException {
         log = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
         target.set((InetSocketAddress) log.getLocalSocketAddress());
-        NetworkConfig config = new NetworkConfig("127.0.0.1", 0, 1, 1 << 20, 1 << 20, 10, 10, Duration.ofMinutes(1));
+        NetworkConfig config = new NetworkConfig(1, 1 << 20, 1 << 20, 10, 10, Duration.ofMinutes(1));
         ProtocolService none = (channel, peer, memory) -> {
             throw new AssertionError("not HTTP/2");
         };
@@ -53,8 +53,8 @@ final class RaftRelayTest {
                 NetworkServer.newLoops(config),
                 new OpenConnections(InstantSource.system(), new MemoryBudget(1 << 20)));
         address = server.listen(
-                config.host(),
-                config.port(),
+                "127.0.0.1",
+                0,
                 TestListener.of(new Protocols(
                         none, none, none, Optional.of(new RaftRelay(() -> Optional.ofNullable(target.get()))))));
     }

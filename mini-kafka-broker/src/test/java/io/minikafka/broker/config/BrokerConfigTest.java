@@ -34,8 +34,8 @@ final class BrokerConfigTest {
 
         assertThat(config.brokerId()).isEqualTo(7);
         assertThat(config.dataDir()).isEqualTo(Path.of("data/broker-7"));
-        assertThat(config.network().host()).isEqualTo("127.0.0.1");
-        assertThat(config.network().port()).isEqualTo(9092);
+        assertThat(config.listeners().first().host()).isEqualTo("127.0.0.1");
+        assertThat(config.listeners().first().port()).isEqualTo(9092);
         assertThat(config.network().maxRequestBytes()).isEqualTo(100 << 20);
         assertThat(defaults(config).maxMessageBytes()).isEqualTo(1_048_588);
         assertThat(defaults(config).log().segmentBytes()).isEqualTo(1 << 30);
@@ -345,8 +345,10 @@ final class BrokerConfigTest {
                 .hasFieldOrPropertyWithValue("client.scope", "email")
                 .hasFieldOrPropertyWithValue("lifetime.seconds", 61L);
         assertThat(config.batchingPauseMs()).isEqualTo(12);
+        assertThat(config.listeners().first().host()).isEqualTo("::1");
+        assertThat(config.listeners().first().port()).isZero();
         assertThat(config.network().toString())
-                .isEqualTo("NetworkConfig[host=::1, port=0, threads=5, maxRequestBytes=2048, maxQueuedBytes=4096, "
+                .isEqualTo("NetworkConfig[threads=5, maxRequestBytes=2048, maxQueuedBytes=4096, "
                         + "maxConnections=9, maxConnectionsPerIp=8, maxIdle=PT0.077S]");
         assertThat(config.tls().toString().replace('\\', '/')) // without the passwords
                 .isEqualTo(
@@ -430,7 +432,7 @@ final class BrokerConfigTest {
                         "--host 127.0.0.1",
                         "--set protected.mode=false");
         properties.put("protected.mode", "false");
-        assertThat(BrokerConfig.of(properties).network().host()).isEqualTo(host);
+        assertThat(BrokerConfig.of(properties).listeners().first().host()).isEqualTo(host);
     }
 
     @Test
@@ -500,7 +502,8 @@ final class BrokerConfigTest {
     @ValueSource(strings = {"127.0.0.1", "127.3.2.1", "::1", "localhost", "unknown.invalid"})
     void protectedModeLetsLoopbackThroughAndLeavesUnknownNamesToTheBind(String host) {
         assertThat(BrokerConfig.of(Map.of("broker.id", "1", "host", host))
-                        .network()
+                        .listeners()
+                        .first()
                         .host())
                 .isEqualTo(host);
     }

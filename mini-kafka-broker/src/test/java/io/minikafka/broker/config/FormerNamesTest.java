@@ -94,12 +94,12 @@ final class FormerNamesTest {
         BrokerConfig obeyed = inImage(former, Map.of());
         BrokerConfig replaced = config(former + "listeners=PLAINTEXT://:9095 advertised.listeners=PLAINTEXT://new:1");
 
-        assertThat(obeyed.network().host()).isEqualTo("127.0.0.2");
+        assertThat(obeyed.listeners().first().host()).isEqualTo("127.0.0.2");
         assertThat(obeyed.listeners().first().advertised().host()).isEqualTo("kafka");
-        assertThat(replaced.network().host()).isEqualTo("0.0.0.0");
+        assertThat(replaced.listeners().first().host()).isEqualTo("0.0.0.0");
         assertThat(replaced.listeners().first().advertised().host()).isEqualTo("new");
         assertThat(replaced.notes()).hasSize(2).allMatch(note -> note.contains("host.name has no effect"));
-        assertThat(config("host.name=").network().host()).isEqualTo("127.0.0.1");
+        assertThat(config("host.name=").listeners().first().host()).isEqualTo("127.0.0.1");
     }
 
     @Test

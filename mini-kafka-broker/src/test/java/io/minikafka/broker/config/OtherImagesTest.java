@@ -370,12 +370,12 @@ final class OtherImagesTest {
                 """.formatted(id), "--set", "protected.mode=false");
 
         assertThat(options.config().cluster()).isEmpty();
-        assertThat(options.config().network().port()).isEqualTo(9094);
+        assertThat(options.config().listeners().first().port()).isEqualTo(9094);
         assertThat(options.config().listeners().first().advertised().host() + ":"
                         + options.config().listeners().first().advertised().port())
                 .isEqualTo("kafka:29092");
         assertThat(options.warnings()).singleElement().asString().contains("this broker runs alone");
-        assertThat(config("KAFKA_PORT=9094").network().port()).isEqualTo(9092);
+        assertThat(config("KAFKA_PORT=9094").listeners().first().port()).isEqualTo(9092);
     }
 
     @ParameterizedTest

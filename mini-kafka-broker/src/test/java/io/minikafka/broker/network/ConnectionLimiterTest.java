@@ -22,8 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class ConnectionLimiterTest {
-    private static final NetworkConfig CONFIG =
-            new NetworkConfig("127.0.0.1", 0, 1, 1 << 20, 1 << 20, 3, 100, Duration.ofMinutes(1));
+    private static final NetworkConfig CONFIG = new NetworkConfig(1, 1 << 20, 1 << 20, 3, 100, Duration.ofMinutes(1));
 
     private final MemoryBudget memory = new MemoryBudget(1 << 20);
     private final OpenConnections open = new OpenConnections(InstantSource.system(), memory);

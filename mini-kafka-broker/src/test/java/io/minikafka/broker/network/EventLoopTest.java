@@ -35,7 +35,7 @@ import org.junit.jupiter.api.condition.OS;
 
 final class EventLoopTest {
     private final EventLoopGroup loops =
-            NetworkServer.newLoops(new NetworkConfig("127.0.0.1", 0, 1, 1 << 20, -1, 100, 100, Duration.ofMinutes(10)));
+            NetworkServer.newLoops(new NetworkConfig(1, 1 << 20, -1, 100, 100, Duration.ofMinutes(10)));
     private final CompletableFuture<Integer> tasksBeforeAccept = new CompletableFuture<>();
     private int tasks; // of the event loop since the client has connected
 

@@ -20,7 +20,7 @@ final class NetworkServerTest {
     /** A lack of memory closes it for good. */
     @Test
     void thePortCanBeOpenedAgain() throws IOException {
-        NetworkConfig config = new NetworkConfig("127.0.0.1", 0, 1, 1 << 20, 1 << 20, 10, 10, Duration.ofMinutes(1));
+        NetworkConfig config = new NetworkConfig(1, 1 << 20, 1 << 20, 10, 10, Duration.ofMinutes(1));
         ProtocolService closing = (channel, peer, memory) -> {
             channel.close();
             return new ProtocolDetector(channel, peer, memory, null, Optional.empty(), null);
@@ -30,14 +30,9 @@ final class NetworkServerTest {
                 FileSystem.local().openFiles(),
                 NetworkServer.newLoops(config),
                 new OpenConnections(InstantSource.system(), new MemoryBudget(1 << 20)))) {
-            server.listen(
-                    config.host(),
-                    config.port(),
-                    TestListener.of(new Protocols(closing, closing, closing, Optional.empty())));
+            server.listen("127.0.0.1", 0, TestListener.of(new Protocols(closing, closing, closing, Optional.empty())));
             InetSocketAddress again = server.listen(
-                    config.host(),
-                    config.port(),
-                    TestListener.of(new Protocols(closing, closing, closing, Optional.empty())));
+                    "127.0.0.1", 0, TestListener.of(new Protocols(closing, closing, closing, Optional.empty())));
 
             try (Socket client = new Socket(again.getAddress(), again.getPort())) {
                 client.getOutputStream().write(new byte[8]);

@@ -32,7 +32,7 @@ final class FeatureStartTest {
 
             try (RawClient client = new RawClient(new InetSocketAddress(
                     InetAddress.getLoopbackAddress(),
-                    cluster.config(1).network().port()))) {
+                    cluster.config(1).listeners().first().port()))) {
                 assertThat(List.of(
                                 client.call("describeMirrors", "{}"),
                                 client.call("listSchemas", "{forwardTo:1}"),

@@ -100,8 +100,7 @@ public final class ReplicaBroker {
             throws Exception {
         this.id = id;
         this.disk = disk;
-        NetworkConfig network =
-                new NetworkConfig("127.0.0.1", wantedPort, 1, 100 << 20, -1, 1000, 1000, Duration.ofMinutes(10));
+        NetworkConfig network = new NetworkConfig(1, 100 << 20, -1, 1000, 1000, Duration.ofMinutes(10));
         loops = NetworkServer.newLoops(network);
         folder = DataFolder.open(path, id, disk);
         logs = LogManager.open(
@@ -147,8 +146,7 @@ public final class ReplicaBroker {
                 FileSystem.local().openFiles(),
                 loops,
                 new OpenConnections(BrokerClock.system(), new MemoryBudget(1 << 30)));
-        port = server.listen(
-                        network.host(), network.port(), TestListener.of(new Protocols(rpc, rpc, rpc, Optional.empty())))
+        port = server.listen("127.0.0.1", wantedPort, TestListener.of(new Protocols(rpc, rpc, rpc, Optional.empty())))
                 .getPort();
     }
 
