@@ -214,10 +214,7 @@ final class CompletedFetch implements AutoCloseable {
     /** A missing compression library must not look like a corrupt record, which the application may skip. */
     private BrokerException unreadable(BrokerException cause) {
         if (cause.code() == ErrorCode.UNSUPPORTED_COMPRESSION_TYPE) {
-            return new BrokerException(
-                    cause.code(),
-                    partition + " cannot be read at offset " + nextOffset + ": " + cause.getMessage(),
-                    cause);
+            return cause.explaining(partition + " cannot be read at offset " + nextOffset);
         }
         String hint = batch != null && batch.nextOffset() > nextOffset
                 ? "; the batch claims to end before offset " + batch.nextOffset() + ": seek there to skip it"

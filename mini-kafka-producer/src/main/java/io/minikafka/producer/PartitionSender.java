@@ -105,7 +105,7 @@ final class PartitionSender {
             }
             return true;
         } catch (BrokerException e) {
-            drop(batch, new BrokerException(e.code(), batch + " failed: " + e.getMessage(), e));
+            drop(batch, e.explaining(batch + " failed"));
             batch.release();
             return false;
         }

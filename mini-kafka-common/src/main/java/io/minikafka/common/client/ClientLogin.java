@@ -59,13 +59,10 @@ final class ClientLogin {
             if (!cause.retriable()) {
                 credentials.refused();
             }
-            result.completeExceptionally(new BrokerException(
-                            cause.code(),
-                            (credentials.user.isEmpty() ? "the client" : "user " + credentials.user)
-                                    + " cannot log in at " + broker.getHostString() + ":" + broker.getPort() + ": "
-                                    + cause.getMessage(),
-                            cause)
-                    .with(ErrorDetail.LOGIN, ErrorDetail.LOGIN.of(cause).orElse("other")));
+            String who = credentials.user.isEmpty() ? "the client" : "user " + credentials.user;
+            result.completeExceptionally(
+                    cause.explaining(who + " cannot log in at " + broker.getHostString() + ":" + broker.getPort())
+                            .with(ErrorDetail.LOGIN, ErrorDetail.LOGIN.of(cause).orElse("other")));
         });
         return result;
     }

@@ -55,6 +55,11 @@ public class BrokerException extends RuntimeException {
                 : new BrokerException(ErrorCode.INTERNAL_ERROR, "internal error: " + cause, cause);
     }
 
+    /** A failure with the same code, whose message begins with what has failed because of this one. */
+    public BrokerException explaining(String what) {
+        return new BrokerException(code, what + ": " + getMessage(), this);
+    }
+
     public ErrorCode code() {
         return code;
     }

@@ -107,8 +107,7 @@ public record Brokers(
     private static Optional<JsonObject> answer(
             int broker, JsonObject answer, Throwable failure, IntPredicate isRunning) {
         if (failure != null && isRunning.test(broker)) {
-            BrokerException cause = BrokerException.of(failure);
-            throw new BrokerException(cause.code(), "broker " + broker + ": " + cause.getMessage(), cause);
+            throw BrokerException.of(failure).explaining("broker " + broker);
         }
         return Optional.ofNullable(answer);
     }

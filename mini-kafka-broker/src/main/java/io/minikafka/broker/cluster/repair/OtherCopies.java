@@ -70,8 +70,7 @@ public record OtherCopies(int brokerId, MetadataStore metadata, TopicRegistry re
         return peers.ask(other, request, TIMEOUT).handle((answer, failure) -> {
             if (failure != null) {
                 BrokerException cause = BrokerException.of(failure);
-                throw new BrokerException(
-                        cause.code(), "broker " + other + " cannot be asked: " + cause.getMessage(), cause);
+                throw cause.explaining("broker " + other + " cannot be asked");
             }
             if (answer.differs && isInSync) { // replication or an election is about to settle that
                 throw new BrokerException(

@@ -57,10 +57,7 @@ record StreamsGuard(CallsOfClient calls, String topic) {
 
     private void requireHidden(String group, BrokerException failure) {
         if (!HIDDEN.contains(failure.code())) {
-            throw new BrokerException(
-                    failure.code(),
-                    "cannot tell whether " + group + " uses topic " + topic + ": " + failure.getMessage(),
-                    failure);
+            throw failure.explaining("cannot tell whether " + group + " uses topic " + topic);
         }
     }
 

@@ -35,11 +35,7 @@ final class OtherReaders {
                 readers.addAmong(calls, all.subList(from, Math.min(all.size(), from + ApiRequest.MAX_NAMES)), topics);
             }
         } catch (BrokerException e) {
-            throw new BrokerException(
-                            e.code(),
-                            "cannot tell whether other groups read " + String.join(", ", topics) + ": "
-                                    + e.getMessage(),
-                            e)
+            throw e.explaining("cannot tell whether other groups read " + String.join(", ", topics))
                     .with(ErrorDetail.SKIPPED_BY, "force");
         }
         readers.groups.remove(groupId);
