@@ -2,9 +2,9 @@ package io.minikafka.broker.tls;
 
 import io.minikafka.broker.security.Audit;
 import io.minikafka.broker.security.CertificateLogins;
+import io.minikafka.common.Digests;
 import io.minikafka.common.api.DescribeBroker.SecurityProblem;
 import io.minikafka.common.config.ConfigException;
-import io.minikafka.common.tls.FileDigests;
 import io.minikafka.common.tls.TlsRecords;
 import io.minikafka.common.tls.TrustStore;
 import io.netty.channel.Channel;
@@ -72,7 +72,7 @@ public final class Certificates {
         this.clients = new ClientCertificates(logins, audit);
         this.audit = audit;
         try {
-            loaded = load(read(FileDigests.of(files.files())), trustedDigests());
+            loaded = load(read(Digests.ofFiles(files.files())), trustedDigests());
             warnOfDoubts();
             if (loaded.context.netty() instanceof OpenSslContext) {
                 LOG.info("netty-tcnative encrypts connections, with {}", OpenSsl.versionString());
@@ -147,7 +147,7 @@ public final class Certificates {
 
     /** Returns why a new certificate is refused. That does not hold back a new truststore, which may lock somebody out. */
     private Optional<String> loadChanges() throws IOException, GeneralSecurityException {
-        List<String> digests = FileDigests.of(files.files());
+        List<String> digests = Digests.ofFiles(files.files());
         List<String> trusted = trustedDigests();
         try {
             return digests.equals(loaded.own.digests) ? Optional.empty() : loadCertificate(read(digests), trusted);
@@ -220,7 +220,7 @@ public final class Certificates {
     }
 
     private List<String> trustedDigests() throws IOException, GeneralSecurityException {
-        return FileDigests.of(config.trusted().map(TrustStore::files).orElse(List.of()));
+        return Digests.ofFiles(config.trusted().map(TrustStore::files).orElse(List.of()));
     }
 
     private Loaded load(Own read, List<String> trustedDigests) throws IOException, GeneralSecurityException {

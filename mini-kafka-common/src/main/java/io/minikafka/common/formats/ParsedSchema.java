@@ -1,9 +1,8 @@
 package io.minikafka.common.formats;
 
+import io.minikafka.common.Digests;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -63,15 +62,11 @@ public abstract class ParsedSchema {
      * @param normalize the parameter of the REST API: the place of Protobuf's map entries does not count
      */
     public final String fingerprint(boolean normalize) {
-        try {
-            StringBuilder hex = new StringBuilder();
-            for (byte next : MessageDigest.getInstance("SHA-256").digest(normalForm(normalize))) {
-                hex.append(Character.forDigit((next >> 4) & 15, 16)).append(Character.forDigit(next & 15, 16));
-            }
-            return hex.toString();
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
+        StringBuilder hex = new StringBuilder();
+        for (byte next : Digests.of("SHA-256").digest(normalForm(normalize))) {
+            hex.append(Character.forDigit((next >> 4) & 15, 16)).append(Character.forDigit(next & 15, 16));
         }
+        return hex.toString();
     }
 
     /**

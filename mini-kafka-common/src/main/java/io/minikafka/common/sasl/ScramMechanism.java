@@ -1,8 +1,8 @@
 package io.minikafka.common.sasl;
 
+import io.minikafka.common.Digests;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.crypto.Mac;
@@ -64,11 +64,7 @@ public enum ScramMechanism {
     }
 
     public byte[] storedKey(byte[] clientKey) {
-        try {
-            return MessageDigest.getInstance(digest).digest(clientKey);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java has " + digest, e);
-        }
+        return Digests.of(digest).digest(clientKey);
     }
 
     /** The signature of {@code message}. */

@@ -1,5 +1,6 @@
 package io.minikafka.common.tls;
 
+import io.minikafka.common.Digests;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +48,7 @@ final class WatchedFile {
         WatchedFile watched = new WatchedFile(file, nanoTime);
         watched.attributes = watched.currentAttributes();
         watched.readNanos = nanoTime.getAsLong();
-        watched.used = FileDigests.of(List.of(file));
+        watched.used = Digests.ofFiles(List.of(file));
         return watched;
     }
 
@@ -61,7 +62,7 @@ final class WatchedFile {
         attributes = current;
         readNanos = now;
         try {
-            List<String> found = FileDigests.of(List.of(file));
+            List<String> found = Digests.ofFiles(List.of(file));
             if (found.equals(used) || (found.equals(refused) && now - refusedNanos < RETRY_INTERVAL_NANOS)) {
                 return;
             }

@@ -1,5 +1,6 @@
 package io.minikafka.broker.feature.schema;
 
+import io.minikafka.common.Digests;
 import io.minikafka.common.formats.ParseMode;
 import io.minikafka.common.formats.ParsedSchema;
 import io.minikafka.common.formats.SchemaType;
@@ -9,7 +10,6 @@ import io.minikafka.common.schema.SchemaVersion;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Set;
 import java.util.UUID;
 
@@ -60,21 +60,16 @@ record StoredSchema(
 
     /** Computes the guid as Confluent's registry does, so that guids survive an import. */
     private static String guidOf(Schema schema) {
-        try {
-            MessageDigest md5 = MessageDigest.getInstance("MD5");
-            md5.update(schema.text.getBytes(StandardCharsets.UTF_8));
-            for (SchemaReference reference : schema.references) {
-                md5.update(reference.name.getBytes(StandardCharsets.UTF_8));
-                md5.update(reference.subject.getBytes(StandardCharsets.UTF_8));
-                md5.update(ByteBuffer.allocate(Integer.BYTES)
-                        .putInt(reference.version)
-                        .array());
-            }
-            ByteBuffer digest = ByteBuffer.wrap(md5.digest());
-            return new UUID(digest.getLong(), digest.getLong()).toString();
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
+        MessageDigest md5 = Digests.of("MD5");
+        md5.update(schema.text.getBytes(StandardCharsets.UTF_8));
+        for (SchemaReference reference : schema.references) {
+            md5.update(reference.name.getBytes(StandardCharsets.UTF_8));
+            md5.update(reference.subject.getBytes(StandardCharsets.UTF_8));
+            md5.update(
+                    ByteBuffer.allocate(Integer.BYTES).putInt(reference.version).array());
         }
+        ByteBuffer digest = ByteBuffer.wrap(md5.digest());
+        return new UUID(digest.getLong(), digest.getLong()).toString();
     }
 
     boolean hasFormOf(StoredSchema other, boolean normalize) {

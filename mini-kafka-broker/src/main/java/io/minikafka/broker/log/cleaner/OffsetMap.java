@@ -1,11 +1,11 @@
 package io.minikafka.broker.log.cleaner;
 
+import io.minikafka.common.Digests;
 import io.minikafka.common.record.RecordCursor;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 
 /**
@@ -39,11 +39,7 @@ public final class OffsetMap implements LatestRecords {
         }
         this.slots = new long[slotCount * LONGS];
         this.capacity = (int) (slotCount * MAX_LOAD);
-        try {
-            this.digest = MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
+        this.digest = Digests.of("SHA-256");
         this.hash = new byte[digest.getDigestLength()];
     }
 
