@@ -2,13 +2,14 @@ package io.minikafka.admin;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.minikafka.common.api.ApiRequest;
+import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.rpc.RpcCall;
 import java.io.IOException;
 import java.util.function.Function;
 
 /** A request with {@code "forward":true}, which any broker answers for its whole cluster. */
-final class ForwardedCall<R> implements RpcCall<R> {
+final class ForwardedCall<R> implements RpcCall<R>, Json.ObjectWriter {
     private final ApiRequest<?> request;
     private final Function<JsonObject, R> reader;
     private final int maxWaitMs;
@@ -25,11 +26,9 @@ final class ForwardedCall<R> implements RpcCall<R> {
     }
 
     @Override
-    public void writeTo(JsonGenerator out) throws IOException {
-        out.writeStartObject();
+    public void writeFields(JsonGenerator out) throws IOException {
         request.writeFields(out);
         out.writeBooleanField("forward", true);
-        out.writeEndObject();
     }
 
     @Override

@@ -208,21 +208,20 @@ public final class Session implements AutoCloseable {
 
     /** As {@link #call}, without waiting. */
     public <R> CompletableFuture<R> calling(RpcCall<R> request) {
-        return calling(request, object(Json.text(request)).with("forward", true));
+        return send(admin, request, object(Json.text(request)).with("forward", true));
     }
 
     /** As {@link #call}, but this broker of the cluster answers for itself alone. */
     public <R> R callBroker(int brokerId, RpcCall<R> request) {
-        return get(calling(request, object(Json.text(request)).with("forwardTo", (long) brokerId)));
+        return get(send(admin, request, object(Json.text(request)).with("forwardTo", (long) brokerId)));
     }
 
     /** The broker that the client reaches answers for itself alone, so the request waits for no other one. */
     public static <R> CompletableFuture<R> askDirectly(Admin admin, RpcCall<R> request) {
-        return admin.rpc(request.methodName(), Json.text(request))
-                .thenApply(result -> request.readResult(object(result)));
+        return send(admin, request, request);
     }
 
-    private <R> CompletableFuture<R> calling(RpcCall<R> request, JsonObject params) {
+    private static <R> CompletableFuture<R> send(Admin admin, RpcCall<R> request, Json.Writer params) {
         return admin.rpc(request.methodName(), Json.text(params))
                 .thenApply(result -> request.readResult(object(result)));
     }

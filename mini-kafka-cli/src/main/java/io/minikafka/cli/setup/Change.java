@@ -102,8 +102,7 @@ record Change(
                 more > 0 ? Stream.of("--json shows " + Amount.count(more, "further effect")) : Stream.empty());
     }
 
-    void write(JsonGenerator out, String clusterId, boolean dryRun) throws IOException {
-        out.writeStartObject();
+    void writeFields(JsonGenerator out, String clusterId, boolean dryRun) throws IOException {
         out.writeStringField("action", Setup.word(action));
         out.writeStringField("kind", kind);
         out.writeStringField("name", name);
@@ -119,6 +118,5 @@ record Change(
         out.writeBooleanField("dryRun", dryRun);
         Lists.writeStrings(out, "effects", effects);
         out.writeStringField("clusterId", clusterId);
-        out.writeEndObject();
     }
 }

@@ -142,7 +142,7 @@ final class PlanRun {
 
     private void printJson(Change change) {
         if (common.json()) {
-            print(out -> out.json(json -> change.write(json, clusterId, consent.isDryRun())));
+            print(out -> out.jsonObject(json -> change.writeFields(json, clusterId, consent.isDryRun())));
         }
     }
 

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The failure of one element of a result, or of a whole request: {@code {"code","message","data":{…}}}. */
-public final class RpcError implements Json.Writer {
+public final class RpcError implements Json.ObjectWriter {
     public final ErrorCode code;
     public final String message;
     /** For NOT_LEADER_OR_FOLLOWER: the leader, if the broker knows it. */
@@ -94,8 +94,7 @@ public final class RpcError implements Json.Writer {
     }
 
     @Override
-    public void writeTo(JsonGenerator out) throws IOException {
-        out.writeStartObject();
+    public void writeFields(JsonGenerator out) throws IOException {
         out.writeNumberField("code", code.number());
         out.writeStringField("message", message);
         out.writeObjectFieldStart("data");
@@ -108,7 +107,6 @@ public final class RpcError implements Json.Writer {
         if (named.isPresent()) {
             writeLeader(out, named.get());
         }
-        out.writeEndObject();
         out.writeEndObject();
     }
 

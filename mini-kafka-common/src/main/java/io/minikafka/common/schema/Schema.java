@@ -39,11 +39,7 @@ public final class Schema implements Json.ObjectWriter {
         out.writeStringField("schemaType", type.name());
         out.writeStringField("schema", text);
         if (!references.isEmpty()) {
-            out.writeArrayFieldStart("references");
-            for (SchemaReference reference : references) {
-                reference.writeTo(out);
-            }
-            out.writeEndArray();
+            Json.writeObjects(out, "references", references, (fields, reference) -> reference.writeFields(fields));
         }
     }
 

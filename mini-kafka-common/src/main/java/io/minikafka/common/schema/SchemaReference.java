@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.util.Objects;
 
 /** A version of a subject that a schema uses. */
-public final class SchemaReference implements Json.Writer {
+public final class SchemaReference implements Json.ObjectWriter {
     /** What the schema calls it: the full name of an Avro type, the file of an {@code import}, or the address in a {@code $ref}. */
     public final String name;
 
@@ -27,12 +27,10 @@ public final class SchemaReference implements Json.Writer {
     }
 
     @Override
-    public void writeTo(JsonGenerator out) throws IOException {
-        out.writeStartObject();
+    public void writeFields(JsonGenerator out) throws IOException {
         out.writeStringField("name", name);
         out.writeStringField("subject", subject);
         out.writeNumberField("version", version);
-        out.writeEndObject();
     }
 
     @Override
