@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -99,13 +100,9 @@ final class OffsetCommitter {
 
     /** The positions of all assigned partitions, without those that have none yet. */
     Map<TopicPartition, OffsetAndMetadata> positions() {
-        Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
-        for (PartitionState state : partitions.states()) {
-            if (state.hasPosition()) {
-                offsets.put(state.partition(), state.positionWithEpoch());
-            }
-        }
-        return offsets;
+        return partitions.states().stream()
+                .filter(PartitionState::hasPosition)
+                .collect(Collectors.toMap(PartitionState::partition, PartitionState::positionWithEpoch));
     }
 
     /** Also reports all earlier asynchronous commits, even if there are no offsets. */

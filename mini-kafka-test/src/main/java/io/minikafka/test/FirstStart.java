@@ -35,11 +35,10 @@ final class FirstStart {
         if (PREPARED.getAndSet(true)) {
             return;
         }
-        Thread loader = new Thread(
-                () -> NetworkServer.newLoops(new NetworkConfig(1, 1, -1, 1, 1, Duration.ofMinutes(1)))
-                        .shutdownGracefully(),
-                "mini-kafka-test-loader");
-        loader.setDaemon(true);
-        loader.start();
+        Thread.ofPlatform()
+                .name("mini-kafka-test-loader")
+                .daemon()
+                .start(() -> NetworkServer.newLoops(new NetworkConfig(1, 1, -1, 1, 1, Duration.ofMinutes(1)))
+                        .shutdownGracefully());
     }
 }

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
@@ -107,12 +108,10 @@ public final class MetadataJson {
 
     private static BrokerImage.State readState(JsonObject in) {
         String name = in.string("state");
-        for (BrokerImage.State state : BrokerImage.State.values()) {
-            if (name(state).equals(name)) {
-                return state;
-            }
-        }
-        throw in.wrong("state", "fenced, active or stopping");
+        return Arrays.stream(BrokerImage.State.values())
+                .filter(state -> name(state).equals(name))
+                .findFirst()
+                .orElseThrow(() -> in.wrong("state", "fenced, active or stopping"));
     }
 
     private static String name(BrokerImage.State state) {

@@ -74,12 +74,7 @@ public record SecurityImage(
     }
 
     public boolean hasGroupAcls() {
-        for (Acl acl : acls) {
-            if (acl.isForGroup()) {
-                return true;
-            }
-        }
-        return false;
+        return acls.stream().anyMatch(Acl::isForGroup);
     }
 
     public boolean isEmpty() {

@@ -16,7 +16,6 @@ import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.netty.util.concurrent.EventExecutor;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -289,11 +288,9 @@ public final class TopicRegistry {
 
     /** All partitions that this broker has now. In a cluster, it does not lead all of them. */
     public List<Partition> partitions() {
-        List<Partition> partitions = new ArrayList<>();
-        for (ServedTopic topic : topics.values()) {
-            partitions.addAll(topic.partitions());
-        }
-        return partitions;
+        return topics.values().stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .toList();
     }
 
     /** Whether this broker is the leader of one of its {@link #partitions}. */

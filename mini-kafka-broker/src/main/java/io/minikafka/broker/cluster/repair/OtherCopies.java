@@ -69,8 +69,7 @@ public record OtherCopies(int brokerId, MetadataStore metadata, TopicRegistry re
     private CompletableFuture<LogCheck.Part> ask(int other, boolean isInSync, ReadIntact.Request request) {
         return peers.ask(other, request, TIMEOUT).handle((answer, failure) -> {
             if (failure != null) {
-                BrokerException cause = BrokerException.of(failure);
-                throw cause.explaining("broker " + other + " cannot be asked");
+                throw BrokerException.of(failure).explaining("broker " + other + " cannot be asked");
             }
             if (answer.differs && isInSync) { // replication or an election is about to settle that
                 throw new BrokerException(

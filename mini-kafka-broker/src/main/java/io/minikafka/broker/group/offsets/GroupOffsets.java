@@ -114,11 +114,9 @@ public final class GroupOffsets {
 
     /** The time of the latest commit; 0 if there is none. */
     public long lastCommitMs() {
-        long latest = 0;
-        for (Map.Entry<TopicPartition, CommittedOffset> entry : offsets.entrySet()) {
-            latest = Math.max(latest, entry.getValue().commitTimeMs());
-        }
-        return latest;
+        return offsets.values().stream()
+                .mapToLong(CommittedOffset::commitTimeMs)
+                .reduce(0, Math::max);
     }
 
     public void close() {
