@@ -68,6 +68,11 @@ public final class LogTransactions {
         return writer.view().open().open();
     }
 
+    /** The producers that have an open transaction. */
+    public List<ActiveProducer> inTransaction() {
+        return producers().stream().filter(producer -> producer.openFrom() >= 0).toList();
+    }
+
     /** What the log remembers of each producer. */
     public List<ActiveProducer> producers() {
         requireKnown();

@@ -8,15 +8,12 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 
 /**
  * The content of {@code meta.json}: to which broker and cluster a data folder belongs.
@@ -175,12 +172,7 @@ record FolderMeta(
     private static String newId() {
         String id = "-";
         while (id.startsWith("-")) {
-            UUID random = RandomIds.next();
-            byte[] bytes = ByteBuffer.allocate(16)
-                    .putLong(random.getMostSignificantBits())
-                    .putLong(random.getLeastSignificantBits())
-                    .array();
-            id = Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+            id = TopicIds.text(RandomIds.next());
         }
         return id;
     }

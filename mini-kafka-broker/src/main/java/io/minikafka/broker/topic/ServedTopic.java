@@ -1,8 +1,8 @@
 package io.minikafka.broker.topic;
 
-import io.minikafka.broker.metadata.TopicIds;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.stats.TopicTraffic;
+import io.minikafka.broker.storage.TopicIds;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The fate of each broker config, or of each topic config, of Apache Kafka. Immutable. A table is read at its first use, from
@@ -60,6 +61,10 @@ public final class KafkaTable {
     /** In the order of the resource. */
     public Collection<KafkaSetting> rows() {
         return Collections.unmodifiableCollection(rows.values());
+    }
+
+    public Set<String> names() {
+        return Collections.unmodifiableSet(rows.keySet());
     }
 
     private static KafkaTable read(String resource) {

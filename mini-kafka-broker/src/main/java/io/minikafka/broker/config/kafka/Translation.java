@@ -128,8 +128,8 @@ public final class Translation {
             return "; it is a config of topics, and docs/reference/settings.md names the setting for its default";
         }
         Set<String> names = new HashSet<>(keys.keySet());
-        KafkaTable.broker().rows().forEach(row -> names.add(row.name()));
-        KafkaTable.formerBroker().rows().forEach(row -> names.add(row.name()));
+        names.addAll(KafkaTable.broker().names());
+        names.addAll(KafkaTable.formerBroker().names());
         return Nearest.setting(name, names)
                 .map(near -> "; did you mean " + near + "?")
                 .orElse("");

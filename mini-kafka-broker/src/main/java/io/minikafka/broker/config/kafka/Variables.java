@@ -212,7 +212,7 @@ public final class Variables {
                 addMistake(given, given.name(), OWN);
             }
         } else {
-            ignore(given, prefix, kafkaNames(), isForBroker);
+            ignore(given, prefix, KafkaTable.broker().names(), isForBroker);
         }
     }
 
@@ -241,7 +241,7 @@ public final class Variables {
         if (keys.contains(given.name()) || isOfKafka(given.name()) || isFormer(given.name())) {
             own.add(given);
         } else {
-            Set<String> names = kafkaNames();
+            Set<String> names = new HashSet<>(KafkaTable.broker().names());
             names.addAll(keys);
             ignore(given, OWN, names, true);
         }
@@ -280,12 +280,6 @@ public final class Variables {
     private static boolean isFormer(String name) {
         return !ZooKeeperVariables.READ_NAMES.contains(name)
                 && KafkaTable.formerBroker().find(name).isPresent();
-    }
-
-    private static Set<String> kafkaNames() {
-        Set<String> names = new HashSet<>();
-        KafkaTable.broker().rows().forEach(row -> names.add(row.name()));
-        return names;
     }
 
     /**

@@ -60,7 +60,7 @@ record ProxyRequest(
             return new ProduceSteps(topic, partition, EmbeddedFormat.of(contentType, contentEncoding), random).first();
         }
         if (!onlyReads) {
-            throw wrongMethod(takesRecords ? "GET, HEAD, POST" : "GET, HEAD");
+            throw HttpRefusal.wrongMethod(method, path, takesRecords ? "GET, HEAD, POST" : "GET, HEAD");
         }
         if (topic == null) {
             return TopicSteps.names();
@@ -101,9 +101,5 @@ record ProxyRequest(
                     + " …/partitions/{number}/offsets; read records with GET /topics/{topic}/stream";
         }
         return HttpRefusal.ofCode(404, "there is nothing at " + HttpRefusal.shortened(path) + "; " + advice);
-    }
-
-    private HttpRefusal wrongMethod(String allowed) {
-        return HttpRefusal.wrongMethod(method, path, allowed);
     }
 }

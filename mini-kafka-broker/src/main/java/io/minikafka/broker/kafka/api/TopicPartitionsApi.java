@@ -5,7 +5,7 @@ import static io.minikafka.broker.kafka.Messages.each;
 import io.minikafka.broker.connection.Cost;
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaHandlers;
-import io.minikafka.broker.metadata.TopicIds;
+import io.minikafka.broker.storage.TopicIds;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.Metadata;
 import io.minikafka.common.error.BrokerException;

@@ -4,7 +4,7 @@ import static io.minikafka.broker.kafka.Messages.each;
 
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaHandlers;
-import io.minikafka.broker.metadata.TopicIds;
+import io.minikafka.broker.storage.TopicIds;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.broker.transaction.ProducerIdAndEpoch;
 import io.minikafka.broker.transaction.TransactionSender;

@@ -9,7 +9,6 @@ import io.minikafka.common.record.EndTransactionMarker;
 import io.minikafka.common.record.RecordBatch;
 import io.minikafka.common.record.RecordBatches;
 import java.nio.ByteBuffer;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -82,7 +81,7 @@ final class RestoredLog {
             losses.note(
                     log.partition() + " is compacted, so keys may have earlier values, and deleted ones may be back.");
         }
-        if (inTransaction().size() > lost.endOffset() - endOffset()) {
+        if (log.transactions().inTransaction().size() > lost.endOffset() - endOffset()) {
             tooShort = lost;
         } else {
             fill(lost);
@@ -91,7 +90,7 @@ final class RestoredLog {
 
     private void fill(LostRange lost) {
         int epoch = Math.max(0, lastEpoch());
-        for (ActiveProducer producer : inTransaction()) {
+        for (ActiveProducer producer : log.transactions().inTransaction()) {
             ByteBuffer marker = new EndTransactionMarker(false, Math.max(0, producer.coordinatorEpoch()))
                     .toBatch(producer.producerId(), producer.producerEpoch(), producer.lastBatchTimestamp());
             RecordBatch.at(marker, marker.position()).assign(endOffset(), epoch);
@@ -103,12 +102,6 @@ final class RestoredLog {
             log.replica().append(Download.emptyBatch(endOffset(), lost.endOffset(), Math.max(epoch, lost.lastEpoch())));
         }
         tooShort = null;
-    }
-
-    private List<ActiveProducer> inTransaction() {
-        return log.transactions().producers().stream()
-                .filter(producer -> producer.openFrom() >= 0)
-                .toList();
     }
 
     void finish(long startOffset) {

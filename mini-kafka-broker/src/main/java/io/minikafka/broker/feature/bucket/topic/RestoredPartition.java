@@ -91,7 +91,7 @@ final class RestoredPartition {
 
     /** Continues after lost offsets. They may have had the abort of an open transaction, so all of those are aborted. */
     void skip(LostRange lost) {
-        List<ActiveProducer> open = inTransaction();
+        List<ActiveProducer> open = partition.transactions().inTransaction();
         if (open.size() > lost.endOffset() - endOffset()) {
             throw Failures.lasting(
                     partition.id() + " has more open transactions than lost offsets for their markers, where "
@@ -101,13 +101,6 @@ final class RestoredPartition {
         if (endOffset() < lost.endOffset()) {
             log.append(Download.emptyBatch(endOffset(), lost.endOffset(), leaderEpoch));
         }
-    }
-
-    private List<ActiveProducer> inTransaction() {
-        partition.transactions().requireKnown();
-        return partition.transactions().producers().stream()
-                .filter(producer -> producer.openFrom() >= 0)
-                .toList();
     }
 
     private void appendMarker(ActiveProducer producer, boolean isCommit) {
@@ -139,7 +132,9 @@ final class RestoredPartition {
     /** Ends the open transactions, and returns when the log is committed and on the disk. */
     void seal(Predicate<ActiveProducer> isCommitted) {
         awaitReplicas();
-        inTransaction().stream().filter(isCommitted).forEach(producer -> appendMarker(producer, true));
+        partition.transactions().inTransaction().stream()
+                .filter(isCommitted)
+                .forEach(producer -> appendMarker(producer, true));
         CompletableFuture<Void> sealed = log.seal(true);
         waiting.until(REPLICAS, () -> {
             requireLed();

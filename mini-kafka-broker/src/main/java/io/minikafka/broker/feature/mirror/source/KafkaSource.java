@@ -4,8 +4,8 @@ import static io.minikafka.broker.kafka.Messages.each;
 
 import io.minikafka.broker.feature.mirror.source.SourceConnection.Reply;
 import io.minikafka.broker.metadata.GroupConfigs;
-import io.minikafka.broker.metadata.TopicIds;
 import io.minikafka.broker.metadata.TopicImage;
+import io.minikafka.broker.storage.TopicIds;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;

@@ -1,4 +1,4 @@
-package io.minikafka.broker.metadata;
+package io.minikafka.broker.storage;
 
 import java.nio.ByteBuffer;
 import java.util.Base64;
