@@ -12,7 +12,6 @@ import io.minikafka.broker.transaction.TransactionCoordinator;
 import io.minikafka.broker.transaction.TransactionEntry;
 import io.minikafka.broker.transaction.TransactionPartition;
 import io.minikafka.broker.transaction.TransactionSender;
-import io.minikafka.common.TopicPartition;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.AbortTransaction;
 import io.minikafka.common.api.AddPartitionsToTxn;
@@ -44,11 +43,8 @@ record ClusterTransactionEntry(PartitionLeaders leaders, Peers peers, Transactio
     @Override
     public CompletableFuture<Void> enter(
             Access access, TransactionSender sender, Collection<TransactionPartition> partitions) {
-        int count = leaders.partitionCount(TopicNames.TRANSACTION_STATE);
-        OptionalInt coordinator = count == 0
-                ? OptionalInt.empty()
-                : leaders.of(new TopicPartition(
-                        TopicNames.TRANSACTION_STATE, CoordinatorRuntime.partitionOf(sender.transactionalId(), count)));
+        OptionalInt coordinator =
+                CoordinatorRuntime.coordinatorOf(leaders, TopicNames.TRANSACTION_STATE, sender.transactionalId());
         if (coordinator.isEmpty()) {
             return CompletableFuture.failedFuture(new BrokerException(
                     ErrorCode.COORDINATOR_NOT_AVAILABLE, "no broker coordinates " + sender + " now"));
@@ -94,10 +90,7 @@ record ClusterTransactionEntry(PartitionLeaders leaders, Peers peers, Transactio
 
     private Set<Integer> coordinators() {
         Set<Integer> coordinators = new TreeSet<>();
-        for (int partition = 0; partition < leaders.partitionCount(TopicNames.TRANSACTION_STATE); partition++) {
-            leaders.of(new TopicPartition(TopicNames.TRANSACTION_STATE, partition))
-                    .ifPresent(coordinators::add);
-        }
+        leaders.ofTopic(TopicNames.TRANSACTION_STATE).forEach(leader -> leader.ifPresent(coordinators::add));
         return coordinators;
     }
 

@@ -2,10 +2,12 @@ package io.minikafka.broker.coordinator;
 
 import io.minikafka.broker.coordinator.CoordinatorThread.Answer;
 import io.minikafka.broker.health.PeriodicTasks;
+import io.minikafka.broker.metadata.PartitionLeaders;
 import io.minikafka.broker.overload.Busy;
 import io.minikafka.broker.overload.ClientKey;
 import io.minikafka.broker.overload.TwoLevelExecutor;
 import io.minikafka.broker.security.Access;
+import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.Futures;
@@ -17,6 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Queue;
 import java.util.Set;
 import java.util.SortedMap;
@@ -106,6 +109,16 @@ public final class CoordinatorRuntime<S extends CoordinatorShard> {
         boolean isLoaded() {
             return loaded.isDone();
         }
+    }
+
+    /**
+     * The id of the broker that coordinates a group or a transactional id; empty if there is none now.
+     *
+     * @param topic the internal topic that keeps what is known of it
+     */
+    public static OptionalInt coordinatorOf(PartitionLeaders leaders, String topic, String key) {
+        int count = leaders.partitionCount(topic);
+        return count == 0 ? OptionalInt.empty() : leaders.of(new TopicPartition(topic, partitionOf(key, count)));
     }
 
     /** The partition that keeps what is known of {@code key}, for example of a group. */

@@ -7,7 +7,6 @@ import io.minikafka.broker.request.BrokerAddresses;
 import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.Exchange;
 import io.minikafka.broker.request.Handler;
-import io.minikafka.common.TopicPartition;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.api.FindCoordinator;
@@ -51,25 +50,14 @@ public record CoordinatorFinder(
             return result(OptionalInt.of(leaders.brokerId()), key, client);
         }
         if (isGroup) {
-            return result(coordinator(leaders, TopicNames.CONSUMER_OFFSETS, key), key, client);
+            return result(CoordinatorRuntime.coordinatorOf(leaders, TopicNames.CONSUMER_OFFSETS, key), key, client);
         }
         CompletableFuture<Void> topic = leaders.partitionCount(TopicNames.TRANSACTION_STATE) > 0
                 ? CompletableFuture.completedFuture(null)
                 : transactionState.get();
-        return topic.handle((created, failure) -> coordinator(leaders, TopicNames.TRANSACTION_STATE, key))
+        return topic.handle((created, failure) ->
+                        CoordinatorRuntime.coordinatorOf(leaders, TopicNames.TRANSACTION_STATE, key))
                 .thenCompose(leader -> result(leader, key, client));
-    }
-
-    /**
-     * The id of the broker that coordinates a group or a transactional id; empty if there is none now.
-     *
-     * @param topic the internal topic that keeps what is known of it
-     */
-    public static OptionalInt coordinator(PartitionLeaders leaders, String topic, String key) {
-        int count = leaders.partitionCount(topic);
-        return count == 0
-                ? OptionalInt.empty()
-                : leaders.of(new TopicPartition(topic, CoordinatorRuntime.partitionOf(key, count)));
     }
 
     private CompletableFuture<FindCoordinator.Result> result(OptionalInt leader, String key, Client client) {

@@ -3,6 +3,8 @@ package io.minikafka.broker.metadata;
 import io.minikafka.common.TopicPartition;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Which broker leads each partition, as this broker knows. A broker without a cluster leads all.
@@ -38,6 +40,11 @@ public record PartitionLeaders(int brokerId, MetadataStore metadata) {
         }
         int leader = found.get().leader();
         return leader == PartitionImage.NO_LEADER ? OptionalInt.empty() : OptionalInt.of(leader);
+    }
+
+    /** The same for each partition of the topic. */
+    public Stream<OptionalInt> ofTopic(String topic) {
+        return IntStream.range(0, partitionCount(topic)).mapToObj(number -> of(new TopicPartition(topic, number)));
     }
 
     public boolean isOwn(TopicPartition partition) {

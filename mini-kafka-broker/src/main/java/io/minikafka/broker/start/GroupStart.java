@@ -34,11 +34,11 @@ import io.minikafka.common.error.ErrorCode;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.stream.IntStream;
 
 /**
  * Builds the group coordinator, and what finds out the lag of groups.
@@ -181,9 +181,7 @@ final class GroupStart {
     }
 
     private boolean allGroupsHaveLeaders() {
-        return IntStream.range(0, leaders.partitionCount(TopicNames.CONSUMER_OFFSETS))
-                .mapToObj(partition -> new TopicPartition(TopicNames.CONSUMER_OFFSETS, partition))
-                .allMatch(partition -> leaders.of(partition).isPresent());
+        return leaders.ofTopic(TopicNames.CONSUMER_OFFSETS).allMatch(OptionalInt::isPresent);
     }
 
     GroupLag lag() {

@@ -1,7 +1,7 @@
 package io.minikafka.broker.cluster.forward;
 
 import io.minikafka.broker.cluster.Peers;
-import io.minikafka.broker.handler.CoordinatorFinder;
+import io.minikafka.broker.coordinator.CoordinatorRuntime;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.PartitionLeaders;
@@ -300,7 +300,7 @@ public final class Forwarder implements Forwarding {
     }
 
     private OptionalInt coordinator(String topic, String key) {
-        return CoordinatorFinder.coordinator(leaders, topic, key);
+        return CoordinatorRuntime.coordinatorOf(leaders, topic, key);
     }
 
     /** The coordinator of the transactional id. If the request names a partition instead, the leader of that. */

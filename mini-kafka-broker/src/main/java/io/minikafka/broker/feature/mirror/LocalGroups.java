@@ -1,11 +1,11 @@
 package io.minikafka.broker.feature.mirror;
 
+import io.minikafka.broker.coordinator.CoordinatorRuntime;
 import io.minikafka.broker.group.MirroredGroups;
 import io.minikafka.broker.group.MirroredGroups.State;
 import io.minikafka.broker.group.model.GroupOffset;
 import io.minikafka.broker.group.model.OffsetChange;
 import io.minikafka.broker.group.model.OffsetOrigin;
-import io.minikafka.broker.handler.CoordinatorFinder;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MirrorImage;
 import io.minikafka.broker.metadata.TopicImage;
@@ -104,7 +104,7 @@ record LocalGroups(TargetCluster cluster) {
     }
 
     private OptionalInt coordinator(String group) {
-        return CoordinatorFinder.coordinator(cluster.leaders(), TopicNames.CONSUMER_OFFSETS, group);
+        return CoordinatorRuntime.coordinatorOf(cluster.leaders(), TopicNames.CONSUMER_OFFSETS, group);
     }
 
     private static JsonObject params(Action action, MirrorImage mirror) {

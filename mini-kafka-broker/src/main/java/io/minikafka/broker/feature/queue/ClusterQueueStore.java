@@ -6,7 +6,6 @@ import io.minikafka.broker.feature.queue.group.QueueJson;
 import io.minikafka.broker.feature.queue.group.QueueStore;
 import io.minikafka.broker.metadata.PartitionLeaders;
 import io.minikafka.broker.metadata.TopicNames;
-import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.DescribeQueues;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.RpcError;
@@ -60,11 +59,7 @@ record ClusterQueueStore(PartitionLeaders leaders, Peers peers, QueueStore own) 
 
     /** Returns the id of the group's coordinator. If there is none, it returns this broker, whose coordinator reports the error. */
     private int coordinator(String group) {
-        int count = leaders.partitionCount(TopicNames.CONSUMER_OFFSETS);
-        return count == 0
-                ? leaders.brokerId()
-                : leaders.of(new TopicPartition(
-                                TopicNames.CONSUMER_OFFSETS, CoordinatorRuntime.partitionOf(group, count)))
-                        .orElse(leaders.brokerId());
+        return CoordinatorRuntime.coordinatorOf(leaders, TopicNames.CONSUMER_OFFSETS, group)
+                .orElse(leaders.brokerId());
     }
 }

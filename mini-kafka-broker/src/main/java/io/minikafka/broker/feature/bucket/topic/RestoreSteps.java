@@ -1,8 +1,8 @@
 package io.minikafka.broker.feature.bucket.topic;
 
+import io.minikafka.broker.coordinator.CoordinatorRuntime;
 import io.minikafka.broker.feature.bucket.core.Failures;
 import io.minikafka.broker.group.MirroredGroups;
-import io.minikafka.broker.handler.CoordinatorFinder;
 import io.minikafka.broker.metadata.PartitionLeaders;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.metadata.TopicNames;
@@ -50,7 +50,7 @@ final class RestoreSteps {
 
     GroupRestore.Outcome askCoordinator(GroupRestore group, TopicChanges.Mode mode) {
         String id = group.saved().groupId();
-        int coordinator = CoordinatorFinder.coordinator(leaders, TopicNames.CONSUMER_OFFSETS, id)
+        int coordinator = CoordinatorRuntime.coordinatorOf(leaders, TopicNames.CONSUMER_OFFSETS, id)
                 .orElseThrow(() -> Failures.repeat("group " + id + " has no coordinator"));
         return ask(coordinator, group.toJson().with("kind", GROUP).with("mode", mode.name()))
                 .oneOf("outcome", GroupRestore.Outcome.class);

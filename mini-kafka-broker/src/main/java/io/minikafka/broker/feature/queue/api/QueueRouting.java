@@ -19,7 +19,6 @@ import io.minikafka.common.rpc.RpcError;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +26,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 
 /**
  * Finds the leaders for {@code receive} and {@code acknowledge}. Requests about records that a connection holds are never
@@ -83,14 +83,7 @@ public final class QueueRouting {
 
     /** Contains an empty element if a partition has no leader. */
     private Set<OptionalInt> leadersOf(Set<String> topics) {
-        Set<OptionalInt> all = new HashSet<>();
-        for (String topic : topics) {
-            int count = leaders.partitionCount(topic);
-            for (int partition = 0; partition < count; partition++) {
-                all.add(leaders.of(new TopicPartition(topic, partition)));
-            }
-        }
-        return all;
+        return topics.stream().flatMap(leaders::ofTopic).collect(Collectors.toSet());
     }
 
     /** Sends each leader its receipts. A leader that fails does not concern the receipts of the others. */
