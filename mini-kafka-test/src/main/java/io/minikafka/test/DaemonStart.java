@@ -15,16 +15,16 @@ final class DaemonStart {
     /** Waits for the start, and throws what it throws. */
     static Broker of(Start start) throws IOException {
         CompletableFuture<Broker> started = new CompletableFuture<>();
-        Thread thread = Thread.ofPlatform()
-                .name("mini-kafka-test-start")
-                .daemon()
-                .unstarted(() -> {
+        Thread thread = new Thread(
+                () -> {
                     try {
                         started.complete(start.run());
                     } catch (Throwable t) {
                         started.completeExceptionally(t);
                     }
-                });
+                },
+                "mini-kafka-test-start");
+        thread.setDaemon(true);
         thread.setContextClassLoader(DaemonStart.class.getClassLoader()); // a framework may close the caller's
         thread.start();
         Throwable failure = started.handle((broker, thrown) -> thrown).join();

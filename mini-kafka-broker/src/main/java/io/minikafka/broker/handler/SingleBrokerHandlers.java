@@ -25,20 +25,16 @@ public record SingleBrokerHandlers(int brokerId, TopicRegistry topics) implement
         Handler<ElectLeaders.Request, PartitionOutcomes> elect =
                 (request, exchange) -> exchange.reply(new PartitionOutcomes(request.partitions.stream()
                         .map(partition -> outcome(exchange, partition, () -> {
-                            throw BrokerException.ofElement(
-                                    ErrorCode.ELECTION_NOT_NEEDED, "this broker leads " + partition);
+                            throw refusal(ErrorCode.ELECTION_NOT_NEEDED, "this broker leads " + partition);
                         }))
                         .toList()));
         Handler<ReassignPartitions.Request, PartitionOutcomes> reassign =
                 (request, exchange) -> exchange.reply(new PartitionOutcomes(request.partitions.stream()
                         .map(move -> outcome(exchange, move.partition, () -> checkMove(move)))
                         .toList()));
-        Handler<RemoveBroker.Request, RemoveBroker.Result> remove =
-                (request, exchange) -> exchange.fail(BrokerException.ofElement(
-                        request.brokerId == brokerId
-                                ? ErrorCode.KAFKA_INVALID_REQUEST
-                                : ErrorCode.BROKER_ID_NOT_REGISTERED,
-                        "broker " + brokerId + " is the only one, and belongs to no cluster"));
+        Handler<RemoveBroker.Request, RemoveBroker.Result> remove = (request, exchange) -> exchange.fail(refusal(
+                request.brokerId == brokerId ? ErrorCode.KAFKA_INVALID_REQUEST : ErrorCode.BROKER_ID_NOT_REGISTERED,
+                "broker " + brokerId + " is the only one, and belongs to no cluster"));
         dispatcher
                 .with(ApiMethod.ELECT_LEADERS, elect)
                 .with(ApiMethod.REASSIGN_PARTITIONS, reassign)
@@ -57,13 +53,17 @@ public record SingleBrokerHandlers(int brokerId, TopicRegistry topics) implement
 
     private void checkMove(ReassignPartitions.Partition move) {
         if (move.replicas.isEmpty()) {
-            throw BrokerException.ofElement(ErrorCode.NO_REASSIGNMENT_IN_PROGRESS, move.partition + " does not move");
+            throw refusal(ErrorCode.NO_REASSIGNMENT_IN_PROGRESS, move.partition + " does not move");
         }
         if (!move.replicas.equals(List.of(brokerId))) {
-            throw BrokerException.ofElement(
+            throw refusal(
                     ErrorCode.INVALID_REPLICA_ASSIGNMENT,
                     "replicas " + move.replicas + " for " + move.partition + "; allowed: [" + brokerId
                             + "], the only broker");
         }
+    }
+
+    private static BrokerException refusal(ErrorCode code, String message) {
+        return BrokerException.ofElement(code, message);
     }
 }

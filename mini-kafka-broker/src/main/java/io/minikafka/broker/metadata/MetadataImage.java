@@ -182,11 +182,7 @@ public record MetadataImage(
 
     /** How many partitions all topics have. */
     int partitionCount() {
-        int count = 0;
-        for (TopicImage topic : topics.values()) {
-            count += topic.partitionCount();
-        }
-        return count;
+        return topics.values().stream().mapToInt(TopicImage::partitionCount).sum();
     }
 
     /** Returns this image with {@code topic}, which replaces a topic of the same name. */

@@ -110,9 +110,7 @@ public record TargetAssignment(
             distinct.add(member.subscription().regex().topics());
         }
         SortedSet<String> subscribed = new TreeSet<>();
-        for (Set<String> names : distinct) {
-            subscribed.addAll(names);
-        }
+        distinct.forEach(subscribed::addAll);
         return subscribed;
     }
 
