@@ -6,10 +6,10 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.config.MeterFilter;
 import io.minikafka.broker.stats.LiveThreads;
+import io.minikafka.common.text.Phrases;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
-import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -60,7 +60,7 @@ final class ExecutableMeters {
                 .register(registry);
         for (Thread.State state : Thread.State.values()) {
             threads("states", "The threads in this state", () -> countIn(state))
-                    .tag("state", state.name().toLowerCase(Locale.ROOT).replace('_', '-'))
+                    .tag("state", Phrases.word(state))
                     .register(registry);
         }
     }

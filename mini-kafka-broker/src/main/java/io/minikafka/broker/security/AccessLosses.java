@@ -7,6 +7,7 @@ import io.minikafka.common.acl.PatternType;
 import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.acl.UserNames;
 import io.minikafka.common.api.CheckAccessChange.Affected;
+import io.minikafka.common.text.Phrases;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -93,12 +94,12 @@ public final class AccessLosses {
                 .filter(operation -> operation != AclOperation.ALL)
                 .filter(operation -> had.allows(operation, acl.type, name) && !has.allows(operation, acl.type, name))
                 .findFirst()
-                .map(operation -> AclEffects.word(operation) + " on " + resource(acl));
+                .map(operation -> Phrases.word(operation) + " on " + resource(acl));
     }
 
     private static String resource(Acl acl) {
         return acl.type == ResourceType.CLUSTER
                 ? "the cluster"
-                : AclEffects.word(acl.type) + " " + acl.name + (acl.pattern == PatternType.PREFIXED ? Acl.ANY : "");
+                : Phrases.word(acl.type) + " " + acl.name + (acl.pattern == PatternType.PREFIXED ? Acl.ANY : "");
     }
 }

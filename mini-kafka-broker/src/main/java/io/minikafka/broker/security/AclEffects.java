@@ -8,13 +8,13 @@ import io.minikafka.common.acl.UserNames;
 import io.minikafka.common.api.CheckAccessChange;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.text.Phrases;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -65,7 +65,7 @@ public final class AclEffects {
         public String toString() {
             return type == ResourceType.CLUSTER
                     ? "the cluster"
-                    : word(type) + " " + example.replace(AclIndex.UNUSED, Acl.ANY);
+                    : Phrases.word(type) + " " + example.replace(AclIndex.UNUSED, Acl.ANY);
         }
     }
 
@@ -207,10 +207,6 @@ public final class AclEffects {
         return Stream.concat(Stream.of(Acl.ANY), named).distinct().toList();
     }
 
-    static String word(Enum<?> value) {
-        return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
-
     private static String name(String principal) {
         return principal.equals(Acl.EVERYBODY) ? "every other user" : UserNames.writePrincipal(principal);
     }
@@ -218,7 +214,7 @@ public final class AclEffects {
     private static String sentence(List<String> names, Difference difference) {
         String what = difference.operations.equals(difference.resource.type.operations())
                 ? "all access to "
-                : difference.operations.stream().map(AclEffects::word).collect(Collectors.joining(", ", "", " on "));
+                : difference.operations.stream().map(Phrases::word).collect(Collectors.joining(", ", "", " on "));
         return String.join(", ", names)
                 + (difference.isLoss ? " lose" : " gain")
                 + (names.size() == 1 ? "s " : " ")

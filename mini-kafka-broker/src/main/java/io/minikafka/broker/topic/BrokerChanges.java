@@ -106,10 +106,7 @@ public record BrokerChanges(
                 .orElseGet(() -> exists(name)
                         ? " cannot be changed while the broker runs; allowed: the defaults of topic configs, such as"
                                 + " log.retention.ms, the other settings that govern deletion, and the rates of replication throttles. Other settings are read when it starts"
-                        : " is not a setting"
-                                + Nearest.setting(name, dynamic)
-                                        .map(near -> "; did you mean " + near + "?")
-                                        .orElse(""));
+                        : " is not a setting" + Nearest.settingSuffix(name, dynamic));
         throw refusal(ErrorCode.KAFKA_INVALID_REQUEST, command, name + problem);
     }
 

@@ -12,6 +12,7 @@ import io.minikafka.common.acl.PatternType;
 import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.schema.SchemaOption;
+import io.minikafka.common.text.Phrases;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -64,7 +65,7 @@ public final class AclNames {
     /** Warns of a name that probably matches less than its author expects. Groups and transactional ids may have any character. */
     public static void warn(Streams streams, Acl acl) {
         AclOperations.mistake(acl).ifPresent(mistake -> streams.err().println(mistake + ", so its ACL matches none"));
-        String name = "the " + Permission.text(acl.pattern) + " name \"" + acl.name + "\"";
+        String name = "the " + Phrases.word(acl.pattern) + " name \"" + acl.name + "\"";
         if (isDoubtful(acl)) {
             String effect = deniesRead(acl) ? "so its ACL protects nothing" : "only a schema subject";
             streams.note(name + " can match no topic, " + effect);

@@ -2,6 +2,7 @@ package io.minikafka.cli.acls;
 
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.ResourceType;
+import io.minikafka.common.text.Phrases;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -13,8 +14,7 @@ public final class AclOperations {
     public static Optional<String> mistake(Acl acl) {
         return acl.type.operations().stream().anyMatch(operation -> acl.permission.affects(acl.operation, operation))
                 ? Optional.empty()
-                : Optional.of(
-                        "no request needs " + Permission.text(acl.operation) + " on a " + Permission.text(acl.type));
+                : Optional.of("no request needs " + Phrases.word(acl.operation) + " on a " + Phrases.word(acl.type));
     }
 
     /** Says why the host of the ACL matches no client. */
@@ -25,7 +25,7 @@ public final class AclOperations {
     }
 
     static String allowed(ResourceType type) {
-        return "allowed: " + type.operations().stream().map(Permission::text).collect(Collectors.joining(", "))
+        return "allowed: " + type.operations().stream().map(Phrases::word).collect(Collectors.joining(", "))
                 + " or all";
     }
 }

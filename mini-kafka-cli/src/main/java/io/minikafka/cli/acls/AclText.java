@@ -7,6 +7,7 @@ import io.minikafka.common.acl.AclPermission;
 import io.minikafka.common.acl.PatternType;
 import io.minikafka.common.acl.UserNames;
 import io.minikafka.common.api.Acls;
+import io.minikafka.common.text.Phrases;
 import java.util.List;
 
 /** Prints ACLs. */
@@ -34,8 +35,8 @@ public final class AclText {
                     user(acl),
                     acl.host,
                     acl.permission == AclPermission.ALLOW ? "may" : "must not",
-                    Permission.text(acl.operation),
-                    Permission.text(acl.type),
+                    Phrases.word(acl.operation),
+                    Phrases.word(acl.type),
                     name(acl)));
             table.printTo(streams.out());
         }

@@ -13,6 +13,7 @@ import io.minikafka.common.acl.PatternType;
 import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.api.DeleteAcls;
 import io.minikafka.common.api.DescribeAcls;
+import io.minikafka.common.text.Phrases;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -47,14 +48,12 @@ public final class AclsRemove extends ClientCommand {
         String user = AclText.user(acl);
         String name = ShellWord.of(AclText.name(acl));
         boolean isTopic = acl.type == ResourceType.TOPIC;
-        return "mini-kafka acls remove --" + Permission.text(acl.permission)
+        return "mini-kafka acls remove --" + Phrases.word(acl.permission)
                 + (acl.pattern == PatternType.LITERAL && acl.name.endsWith(Acl.ANY) ? " --literal" : "")
                 + (acl.host.equals(Acl.ANY) ? "" : " --host " + ShellWord.of(acl.host))
-                + (isTopic
-                        ? ""
-                        : " --" + Permission.text(acl.type) + (acl.type == ResourceType.CLUSTER ? "" : "=" + name))
+                + (isTopic ? "" : " --" + Phrases.word(acl.type) + (acl.type == ResourceType.CLUSTER ? "" : "=" + name))
                 + (user.startsWith("-") || (isTopic && acl.name.startsWith("-")) ? " -- " : " ")
-                + ShellWord.of(user) + " " + Permission.text(acl.operation) + (isTopic ? " " + name : "");
+                + ShellWord.of(user) + " " + Phrases.word(acl.operation) + (isTopic ? " " + name : "");
     }
 
     @Override
@@ -102,7 +101,7 @@ public final class AclsRemove extends ClientCommand {
         if (found.size() > 1) {
             throw CliException.usage(
                     permission.principal() + " has both an allow and a deny ACL to "
-                            + Permission.text(permission.operation()) + " " + permission.name()
+                            + Phrases.word(permission.operation()) + " " + permission.name()
                             + "; nothing was changed",
                     "add --allow or --deny");
         }

@@ -4,6 +4,7 @@ import io.minikafka.cli.failure.CliException;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.acl.UserNames;
+import io.minikafka.common.text.Phrases;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -73,7 +74,7 @@ final class Permission {
                         "there is no operation " + operation,
                         "allowed: "
                                 + Arrays.stream(AclOperation.values())
-                                        .map(Permission::text)
+                                        .map(Phrases::word)
                                         .collect(Collectors.joining(", "))));
     }
 
@@ -99,10 +100,5 @@ final class Permission {
                     "name one topic, or use one of --group, --transactional-id and --cluster");
         }
         return names.get(0);
-    }
-
-    /** As people write it: {@code alter-configs}. */
-    static String text(Enum<?> value) {
-        return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

@@ -6,7 +6,7 @@ import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.acl.UserNames;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorDetail;
-import java.util.Locale;
+import io.minikafka.common.text.Phrases;
 import java.util.Optional;
 import java.util.Set;
 
@@ -18,7 +18,7 @@ final class MissingPermission {
 
     /** The message, with the permission that the command needs later in place of the refused one, if it includes that. */
     static String named(String message, BrokerException refusal, AclOperation purpose) {
-        String action = word(purpose).replace('-', ' ');
+        String action = Phrases.word(purpose).replace('-', ' ');
         return isIncluded(refusal, purpose)
                 ? message.replaceFirst(
                         " to describe( configs of)? ", " to " + action + (action.endsWith("configs") ? " of " : " "))
@@ -38,7 +38,7 @@ final class MissingPermission {
                     .map(topic -> advice(user, "write", topic))
                     .orElse("");
         }
-        return advice(user, word(isIncluded(refusal, purpose) ? purpose : refused.get()), resource(refusal));
+        return advice(user, Phrases.word(isIncluded(refusal, purpose) ? purpose : refused.get()), resource(refusal));
     }
 
     private static boolean isIncluded(BrokerException refusal, AclOperation purpose) {
@@ -49,10 +49,6 @@ final class MissingPermission {
                 .map(AclOperation::valueOf)
                 .filter(purpose::includes)
                 .isPresent();
-    }
-
-    private static String word(AclOperation operation) {
-        return operation.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     private static String advice(String user, String operation, String resource) {

@@ -8,6 +8,7 @@ import io.minikafka.common.acl.AclPermission;
 import io.minikafka.common.acl.PatternType;
 import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.acl.UserNames;
+import io.minikafka.common.text.Phrases;
 import io.netty.util.NetUtil;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -27,9 +28,9 @@ import java.util.stream.Stream;
 /** ACLs as a file has them: one entry holds the allowed and denied operations of one user, host and resource. */
 final class AclEntries {
     private static final List<String> TYPES =
-            Arrays.stream(ResourceType.values()).map(Setup::word).toList();
+            Arrays.stream(ResourceType.values()).map(Phrases::word).toList();
     private static final List<String> OPERATIONS =
-            Arrays.stream(AclOperation.values()).map(Setup::word).toList();
+            Arrays.stream(AclOperation.values()).map(Phrases::word).toList();
     private static final List<String> KEYS = Stream.concat(
                     Stream.of("user", "allow", "deny", "host", "literal"), TYPES.stream())
             .toList();
@@ -39,7 +40,7 @@ final class AclEntries {
     static List<Acl> read(Value entry) {
         Fields fields = entry.fields(KEYS);
         List<ResourceType> types = Arrays.stream(ResourceType.values())
-                .filter(type -> fields.get(Setup.word(type)).isPresent())
+                .filter(type -> fields.get(Phrases.word(type)).isPresent())
                 .toList();
         boolean hasOperations = fields.get("allow").or(() -> fields.get("deny")).isPresent();
         if (types.size() != 1 || fields.get("user").isEmpty() || !hasOperations) {
@@ -49,13 +50,13 @@ final class AclEntries {
             return List.of();
         }
         ResourceType type = types.get(0);
-        String name = resourceName(type, fields.all().get(Setup.word(type))).orElse("");
+        String name = resourceName(type, fields.all().get(Phrases.word(type))).orElse("");
         String principal = UserNames.readPrincipal(fields.name("user").orElse(""));
         String host = fields.get("host").map(AclEntries::host).orElse(Acl.ANY);
         boolean isLiteral = fields.flag("literal").orElse(false);
         List<Acl> acls = new ArrayList<>();
         for (AclPermission permission : AclPermission.values()) {
-            for (AclOperation operation : fields.get(Setup.word(permission))
+            for (AclOperation operation : fields.get(Phrases.word(permission))
                     .map(AclEntries::operations)
                     .orElse(List.of())) {
                 acls.add(
@@ -72,8 +73,8 @@ final class AclEntries {
         Map<Map<String, Object>, Map<String, Set<String>>> byTarget = new LinkedHashMap<>();
         for (Acl acl : acls) {
             byTarget.computeIfAbsent(target(acl), target -> new TreeMap<>())
-                    .computeIfAbsent(Setup.word(acl.permission), permission -> new TreeSet<>())
-                    .add(Setup.word(acl.operation));
+                    .computeIfAbsent(Phrases.word(acl.permission), permission -> new TreeSet<>())
+                    .add(Phrases.word(acl.operation));
         }
         List<Map<String, Object>> entries = new ArrayList<>();
         byTarget.forEach((target, permissions) -> {
@@ -91,7 +92,7 @@ final class AclEntries {
         target(acl)
                 .forEach((key, value) ->
                         text.append(key).append('=').append(value).append(' '));
-        return text + Setup.word(acl.permission) + "=" + Setup.word(acl.operation);
+        return text + Phrases.word(acl.permission) + "=" + Phrases.word(acl.operation);
     }
 
     private static Map<String, Object> target(Acl acl) {
@@ -99,7 +100,7 @@ final class AclEntries {
         target.put("user", UserNames.writePrincipal(acl.principal));
         boolean isPrefix = acl.pattern == PatternType.PREFIXED;
         String name = isPrefix ? acl.name + Acl.ANY : acl.name;
-        target.put(Setup.word(acl.type), acl.type == ResourceType.CLUSTER && !isPrefix ? true : name);
+        target.put(Phrases.word(acl.type), acl.type == ResourceType.CLUSTER && !isPrefix ? true : name);
         if (!isPrefix && name.length() > 1 && name.endsWith(Acl.ANY)) {
             target.put("literal", true);
         }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.common.api.Lists;
+import io.minikafka.common.text.Phrases;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -84,7 +85,7 @@ record Change(
     }
 
     String title() {
-        return Setup.word(action) + " " + kind + " " + name;
+        return Phrases.word(action) + " " + kind + " " + name;
     }
 
     List<String> lines() {
@@ -103,7 +104,7 @@ record Change(
     }
 
     void writeFields(JsonGenerator out, String clusterId, boolean dryRun) throws IOException {
-        out.writeStringField("action", Setup.word(action));
+        out.writeStringField("action", Phrases.word(action));
         out.writeStringField("kind", kind);
         out.writeStringField("name", name);
         out.writeObjectFieldStart("fields");

@@ -4,6 +4,7 @@ import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.CheckAccessChange;
 import io.minikafka.common.api.CheckAccessChange.Need;
+import io.minikafka.common.text.Phrases;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -62,6 +63,6 @@ record Lockout(Plan plan) {
         plan.refuse(
                 Problems.NO_LINE,
                 "user " + plan.cluster.caller().name() + ", who runs this command, would lose "
-                        + Setup.word(need.operation) + " on " + new Resource(need.type, need.name) + rest);
+                        + Phrases.word(need.operation) + " on " + new Resource(need.type, need.name) + rest);
     }
 }

@@ -3,6 +3,7 @@ package io.minikafka.cli.setup;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.api.CheckAccessChange;
+import io.minikafka.common.text.Phrases;
 
 /** What a change needs a permission for. */
 record Resource(ResourceType type, String name) {
@@ -22,6 +23,6 @@ record Resource(ResourceType type, String name) {
 
     @Override
     public String toString() {
-        return type == ResourceType.CLUSTER ? "the cluster" : Setup.word(type) + " " + name;
+        return type == ResourceType.CLUSTER ? "the cluster" : Phrases.word(type) + " " + name;
     }
 }

@@ -3,7 +3,6 @@ package io.minikafka.cli.setup;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.config.Secret;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -49,9 +48,4 @@ record Setup(
 
     /** @param values without units, as the broker takes them */
     record Configs(Map<String, String> values, Map<String, Integer> lines) {}
-
-    /** How the file writes an operation, a permission or a resource type: {@code alter-configs}. */
-    static String word(Enum<?> value) {
-        return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
 }

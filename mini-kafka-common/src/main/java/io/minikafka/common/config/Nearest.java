@@ -50,6 +50,11 @@ public final class Nearest {
                         .thenComparing(Comparator.naturalOrder()));
     }
 
+    /** The end of a message: "; did you mean linger.ms?", or nothing if the name is no misspelling of a setting. */
+    public static String settingSuffix(String typed, Collection<String> names) {
+        return setting(typed, names).map(name -> "; did you mean " + name + "?").orElse("");
+    }
+
     /** Returns "did you mean linger.ms?", or {@code otherwise} if the name is no misspelling of a setting. */
     public static String settingHint(String typed, Collection<String> names, String otherwise) {
         return setting(typed, names).map(name -> "did you mean " + name + "?").orElse(otherwise);

@@ -53,10 +53,7 @@ public final class Settings {
         Map<String, String> problems = new LinkedHashMap<>();
         for (String name : new TreeMap<>(properties).keySet()) {
             if (!names.contains(name)) {
-                String hint = Nearest.setting(name, names)
-                        .map(near -> "; did you mean " + near + "?")
-                        .orElse("");
-                problems.put(name, name + " is not a setting" + hint);
+                problems.put(name, name + " is not a setting" + Nearest.settingSuffix(name, names));
             }
         }
         return problems;

@@ -1,6 +1,7 @@
 package io.minikafka.common.text;
 
 import java.util.Collection;
+import java.util.Locale;
 import java.util.stream.Collectors;
 
 /** Parts of messages and log lines. */
@@ -16,6 +17,11 @@ public final class Phrases {
     public static String firstOf(Collection<?> items, int most) {
         return items.stream().limit(most).map(String::valueOf).collect(Collectors.joining(", "))
                 + (items.size() > most ? " and " + (items.size() - most) + " more" : "");
+    }
+
+    /** A constant as people write it: {@code alter-configs}. */
+    public static String word(Enum<?> value) {
+        return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     /** 1 partition, 2 partitions */

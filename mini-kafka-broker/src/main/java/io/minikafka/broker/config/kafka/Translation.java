@@ -130,9 +130,7 @@ public final class Translation {
         Set<String> names = new HashSet<>(keys.keySet());
         names.addAll(KafkaTable.broker().names());
         names.addAll(KafkaTable.formerBroker().names());
-        return Nearest.setting(name, names)
-                .map(near -> "; did you mean " + near + "?")
-                .orElse("");
+        return Nearest.settingSuffix(name, names);
     }
 
     private void add(Synonym synonym, Map<String, String> given) {

@@ -1,8 +1,8 @@
 package io.minikafka.broker.log.loss;
 
 import io.minikafka.broker.log.segment.SegmentFiles;
+import io.minikafka.common.text.Phrases;
 import java.nio.file.Path;
-import java.util.Locale;
 
 /**
  * Records that a replica has lost, or may have lost.
@@ -36,7 +36,7 @@ public record Loss(Kind kind, long firstOffset, long endOffset, long timeMs) {
         UNSYNCED;
 
         public String text() {
-            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+            return Phrases.word(this);
         }
     }
 

@@ -6,6 +6,7 @@ import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.TimeText;
+import io.minikafka.common.text.Phrases;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -13,7 +14,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -54,7 +54,7 @@ record RestoreOptions(
 
         @Override
         public String toString() {
-            return "--" + name().toLowerCase(Locale.ROOT).replace('_', '-');
+            return "--" + Phrases.word(this);
         }
     }
 
