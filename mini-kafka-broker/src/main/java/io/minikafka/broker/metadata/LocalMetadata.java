@@ -300,9 +300,7 @@ public final class LocalMetadata implements MetadataStore {
         MetadataImage before = image;
         boolean mirrorsChange = !after.mirrors().equals(before.mirrors());
         List<TopicImage> gone = Stream.concat(deleted.stream(), before.topics().values().stream())
-                .filter(topic -> after.topic(topic.name())
-                        .filter(same -> same.topicId().equals(topic.topicId()))
-                        .isEmpty())
+                .filter(topic -> after.topic(topic.name(), topic.topicId()).isEmpty())
                 .toList();
         try {
             if (mirrorsChange) { // first, so that no mirror is ever without its config

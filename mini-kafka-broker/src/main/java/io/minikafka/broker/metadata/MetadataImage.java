@@ -78,6 +78,11 @@ public record MetadataImage(
         return Optional.ofNullable(topics.get(name));
     }
 
+    /** Empty also if the name belongs to another topic now. */
+    public Optional<TopicImage> topic(String name, String topicId) {
+        return topic(name).filter(topic -> topic.topicId().equals(topicId));
+    }
+
     public Optional<PartitionImage> partition(TopicPartition id) {
         TopicImage topic = topics.get(id.topic());
         boolean exists = topic != null && id.partition() >= 0 && id.partition() < topic.partitionCount();

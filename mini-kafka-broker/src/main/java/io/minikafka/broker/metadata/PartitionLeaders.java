@@ -23,10 +23,7 @@ public record PartitionLeaders(int brokerId, MetadataStore metadata) {
 
     /** Whether there is a topic with this name and id. */
     public boolean isTopic(String name, String topicId) {
-        return metadata.image()
-                .topic(name)
-                .filter(topic -> topic.topicId().equals(topicId))
-                .isPresent();
+        return metadata.image().topic(name, topicId).isPresent();
     }
 
     /** The broker id of the leader. Empty if there is none, or no such partition. */

@@ -150,9 +150,7 @@ public final class TopicRegistry {
     }
 
     private static boolean isSame(TopicImage topic, MetadataImage other) {
-        return other.topic(topic.name())
-                .filter(same -> same.topicId().equals(topic.topicId()))
-                .isPresent();
+        return other.topic(topic.name(), topic.topicId()).isPresent();
     }
 
     /**

@@ -190,8 +190,7 @@ public final class NewCopies {
         return context.others()
                 .metadata()
                 .image()
-                .topic(replica.id().topic())
-                .filter(topic -> topic.topicId().equals(replica.topicId()))
+                .topic(replica.id().topic(), replica.topicId())
                 .map(topic -> topic.replicas().get(replica.id().partition()));
     }
 

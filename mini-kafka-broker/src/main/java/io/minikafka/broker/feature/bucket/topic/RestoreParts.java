@@ -44,10 +44,7 @@ final class RestoreParts {
 
     /** Empty if the topic was deleted, or if this broker does not know it yet. */
     Optional<TopicImage> topic(String name, String topicId) {
-        return broker.metadata()
-                .image()
-                .topic(name)
-                .filter(topic -> topic.topicId().equals(topicId));
+        return broker.metadata().image().topic(name, topicId);
     }
 
     void stop() {
