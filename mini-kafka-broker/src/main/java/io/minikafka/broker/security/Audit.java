@@ -218,7 +218,7 @@ public final class Audit {
         }));
     }
 
-    /** What an event has besides what all have. */
+    /** @param details what this event has besides what all have */
     private static String line(String event, String principal, String host, String result, Json.Writer details) {
         return Json.text(Json.objectOf(out -> {
             out.writeStringField("event", event);

@@ -1,5 +1,11 @@
 package io.minikafka.broker.storage;
 
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import java.io.EOFException;
 import java.io.File;
 import java.io.IOException;
@@ -11,7 +17,6 @@ import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermission;
@@ -148,12 +153,12 @@ public interface FileSystem {
 
     /** Creates an empty file, unless there is one of this name. Its name is not synced. */
     default void createIfMissing(Path file) throws IOException {
-        open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE).close();
+        open(file, CREATE, WRITE).close();
     }
 
-    /** Opens a file for writing. It is created or emptied. */
+    /** Opens a file for writing. It is created or emptied. A link is refused, because a tool may run as root. */
     default FileChannel overwrite(Path file) throws IOException {
-        return open(file, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE);
+        return open(file, CREATE, TRUNCATE_EXISTING, WRITE, NOFOLLOW_LINKS);
     }
 
     /** Replaces a small file atomically: a crash or a failure leaves the old content or the new one. */
@@ -169,7 +174,7 @@ public interface FileSystem {
 
     /** Reads a small file whole. */
     default byte[] read(Path file) throws IOException {
-        try (FileChannel channel = open(file, StandardOpenOption.READ)) {
+        try (FileChannel channel = open(file, READ)) {
             ByteBuffer content = ByteBuffer.allocate(Math.toIntExact(channel.size()));
             readFully(channel, content, 0);
             return content.array();

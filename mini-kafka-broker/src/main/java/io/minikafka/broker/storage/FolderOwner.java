@@ -7,24 +7,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileOwnerAttributeView;
 import java.nio.file.attribute.UserPrincipal;
+import java.util.stream.Stream;
 
 /** A tool may run as root, but the broker that opens its files runs as the owner of their folder. */
 public final class FolderOwner {
     private FolderOwner() {}
 
-    /** Gives what root has in the folder, at any depth, to the folder's owner. Follows no link in it, because that user could choose the target. */
-    public static void takeOver(Path folder) throws IOException {
+    /** As root, gives the entries down to this depth to the folder's owner. Follows no link in it, because that user could choose the target. */
+    public static void takeOver(Path folder, int depth) throws IOException {
         UserPrincipal owner = Files.getOwner(folder);
-        for (Path path : FileSystem.local().list(folder)) {
-            var entry = Files.getFileAttributeView(path, FileOwnerAttributeView.class, NOFOLLOW_LINKS);
-            if (!path.endsWith("lost+found")) {
-                if (entry.getOwner().getName().equals("root")
-                        && !entry.getOwner().equals(owner)) {
-                    entry.setOwner(owner);
-                }
-                if (Files.isDirectory(path, NOFOLLOW_LINKS)) {
-                    takeOver(path);
-                }
+        if (!System.getProperty("user.name").equals("root") || owner.getName().equals("root")) {
+            return;
+        }
+        try (Stream<Path> all = Files.walk(folder.toRealPath(), depth)) {
+            for (Path path : all.filter(one -> !one.endsWith("lost+found")).toList()) {
+                Files.getFileAttributeView(path, FileOwnerAttributeView.class, NOFOLLOW_LINKS)
+                        .setOwner(owner);
             }
         }
     }

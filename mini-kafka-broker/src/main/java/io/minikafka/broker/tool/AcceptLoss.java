@@ -109,7 +109,7 @@ public final class AcceptLoss {
 
     private static void repair(Path partition, PrintStream out) throws IOException {
         List<String> changes = new LogRepair(FileSystem.local(), partition).run();
-        FolderOwner.takeOver(partition);
+        FolderOwner.takeOver(partition, 1);
         changes.forEach(out::println);
         out.println(
                 changes.isEmpty()

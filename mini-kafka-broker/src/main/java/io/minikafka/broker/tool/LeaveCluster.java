@@ -109,7 +109,7 @@ public final class LeaveCluster {
             folder.markClean();
             folder.listFiles();
         }
-        FolderOwner.takeOver(folder.path());
+        FolderOwner.takeOver(folder.path(), 1);
         return status;
     }
 

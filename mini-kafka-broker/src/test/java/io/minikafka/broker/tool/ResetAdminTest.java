@@ -46,6 +46,18 @@ final class ResetAdminTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "a link needs a privilege")
+    void nothingIsWrittenThroughALinkThatTheBrokersUserHasLeft() throws IOException {
+        open().close();
+        Path secret = Files.writeString(folder.resolve("secret"), "of root");
+        Files.createSymbolicLink(folder.resolve("data/admin-password.next.tmp"), secret);
+
+        assertThat(run("--data-dir", folder.resolve("data").toString())).isEqualTo(1);
+
+        assertThat(secret).hasContent("of root");
+    }
+
+    @Test
     void aBrokerThatRunsIsLeftAlone() {
         DataFolder data = open();
         try {

@@ -109,7 +109,7 @@ public record TargetAssignment(
             distinct.add(member.subscription().names());
             distinct.add(member.subscription().regex().topics());
         }
-        SortedSet<String> subscribed = new TreeSet<>();
+        TreeSet<String> subscribed = new TreeSet<>();
         distinct.forEach(subscribed::addAll);
         return subscribed;
     }

@@ -37,7 +37,6 @@ public record StepResult(
     }
 
     public static StepResult read(JsonObject in) {
-
         Map<PartitionId, Long> starts = new HashMap<>();
         in.list("leaderEpochs", one -> one).stream()
                 .filter(one -> one.has("startOffset"))

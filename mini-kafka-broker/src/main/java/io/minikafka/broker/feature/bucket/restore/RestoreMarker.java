@@ -73,7 +73,7 @@ final class RestoreMarker {
 
     /** If the administrator is root, all files first get the owner of the directory, as whom the broker runs. */
     void remove() throws IOException {
-        FolderOwner.takeOver(directory);
+        FolderOwner.takeOver(directory, Integer.MAX_VALUE);
         files.delete(file);
         files.syncFolder(directory);
     }
