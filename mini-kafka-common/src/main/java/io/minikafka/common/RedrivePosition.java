@@ -176,6 +176,13 @@ public final class RedrivePosition {
         return new RedrivePosition(merged.firstAbsent(kept.first(offset).orElse(Math.max(offset, end))), merged);
     }
 
+    /** A step on the way to {@code goal}: it agrees with that position before {@code end}, and with this one from there on. */
+    public RedrivePosition towards(RedrivePosition goal, long end) {
+        OffsetRanges both = goal.listed.between(0, end);
+        listed.between(end, Long.MAX_VALUE).ranges().forEach(both::add);
+        return new RedrivePosition(both.firstAbsent(Math.max(offset, Math.min(goal.offset, end))), both);
+    }
+
     /** The position in a log that has lost its records from {@code end} on, so that new dead letters will get their offsets. */
     public RedrivePosition before(long end) {
         return new RedrivePosition(Math.min(offset, end), listed.between(0, end))

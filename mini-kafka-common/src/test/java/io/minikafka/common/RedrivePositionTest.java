@@ -74,7 +74,7 @@ final class RedrivePositionTest {
     }
 
     @Test
-    void exactlyTheChosenLettersAreSettledAfterEachCommand() {
+    void exactlyTheChosenLettersAreSettledAtEachStep() {
         long seed = Seeds.one();
         Random random = new Random(seed);
         for (int round = 0; round < 200; round++) {
@@ -90,7 +90,12 @@ final class RedrivePositionTest {
                         .filter(letter -> !settled.contains(letter))
                         .forEach(letter -> (random.nextInt(3) == 0 ? chosen : kept).add(letter));
                 RedrivePosition goal = position.settle(chosen, kept, end);
-                chosen.stream().forEach(settled::add);
+                for (long done : chosen.stream().toArray()) {
+                    settled.add(done);
+                    assertThat(own.stream().filter(position.towards(goal, done + 1)::isSettled))
+                            .as("seed %d", seed)
+                            .containsExactlyElementsOf(settled);
+                }
                 position = position(goal.offset(), goal.metadata());
                 assertThat(own.stream().filter(position::isSettled))
                         .as("seed %d", seed)
