@@ -86,7 +86,7 @@ public final class HttpRefusal extends RuntimeException {
         return new HttpRefusal(HttpResponseStatus.NOT_FOUND, "there is nothing at " + shortened(path));
     }
 
-    /** @param allowed the methods that the path has, with commas between them */
+    /** {@code allowed} lists the methods that the path has, with commas between them. */
     public static HttpRefusal wrongMethod(HttpMethod method, String path, String allowed) {
         return new HttpRefusal(
                 HttpResponseStatus.METHOD_NOT_ALLOWED,

@@ -1,6 +1,6 @@
 package io.minikafka.broker.security;
 
-import io.minikafka.common.Digests;
+import io.minikafka.common.tls.Digests;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 

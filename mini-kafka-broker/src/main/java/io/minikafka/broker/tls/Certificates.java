@@ -2,9 +2,9 @@ package io.minikafka.broker.tls;
 
 import io.minikafka.broker.security.Audit;
 import io.minikafka.broker.security.CertificateLogins;
-import io.minikafka.common.Digests;
 import io.minikafka.common.api.DescribeBroker.SecurityProblem;
 import io.minikafka.common.config.ConfigException;
+import io.minikafka.common.tls.Digests;
 import io.minikafka.common.tls.TlsRecords;
 import io.minikafka.common.tls.TrustStore;
 import io.netty.channel.Channel;

@@ -155,7 +155,7 @@ final class MixedGroupTest {
 
     /** Whatever the members do, no two believe to own the same partition; and when all is calm, each has its share. */
     @ParameterizedTest(name = "seed {0}")
-    @ValueSource(longs = {1, 2, 3, 4, 5})
+    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
     void noPartitionEverHasTwoOwners(long seed) {
         Random random = new Random(seed);
         List<ClassicTestMember> classic = new ArrayList<>(two(random.nextBoolean() ? "range" : "cooperative-sticky"));

@@ -31,8 +31,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Random operations on a log, each compared with a list in memory. */
 @Tag("slow")
@@ -63,9 +64,11 @@ final class LogModelTest {
     private TestLog test;
     private Random random;
 
-    @Test
-    void tenThousandRandomOperationsGiveWhatAListWouldGive() throws IOException {
-        random = new Random(1);
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2})
+    void tenThousandRandomOperationsGiveWhatAListWouldGive(long seed) throws IOException {
+        System.out.println("seed " + seed);
+        random = new Random(seed);
         try (CapturedLog said = new CapturedLog();
                 TestLog opened = TestLog.opened(data, CONFIG)) {
             test = opened;

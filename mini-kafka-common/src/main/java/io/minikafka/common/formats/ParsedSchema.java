@@ -1,6 +1,6 @@
 package io.minikafka.common.formats;
 
-import io.minikafka.common.Digests;
+import io.minikafka.common.tls.Digests;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;

@@ -1,6 +1,6 @@
 package io.minikafka.common.sasl;
 
-import io.minikafka.common.Digests;
+import io.minikafka.common.tls.Digests;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.Optional;

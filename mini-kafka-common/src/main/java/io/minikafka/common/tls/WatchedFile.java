@@ -1,6 +1,5 @@
 package io.minikafka.common.tls;
 
-import io.minikafka.common.Digests;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,12 +1,12 @@
 package io.minikafka.broker.feature.schema;
 
-import io.minikafka.common.Digests;
 import io.minikafka.common.formats.ParseMode;
 import io.minikafka.common.formats.ParsedSchema;
 import io.minikafka.common.formats.SchemaType;
 import io.minikafka.common.schema.Schema;
 import io.minikafka.common.schema.SchemaReference;
 import io.minikafka.common.schema.SchemaVersion;
+import io.minikafka.common.tls.Digests;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;

@@ -1,7 +1,7 @@
 package io.minikafka.broker.log.cleaner;
 
-import io.minikafka.common.Digests;
 import io.minikafka.common.record.RecordCursor;
+import io.minikafka.common.tls.Digests;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;

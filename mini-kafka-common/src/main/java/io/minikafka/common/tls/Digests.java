@@ -1,4 +1,4 @@
-package io.minikafka.common;
+package io.minikafka.common.tls;
 
 import io.minikafka.common.text.UserText;
 import java.io.IOException;
