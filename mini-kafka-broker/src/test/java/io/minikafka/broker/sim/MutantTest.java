@@ -103,7 +103,7 @@ final class MutantTest {
                 new Mutant(
                         "a coordinator answers before its records are committed",
                         "coordinator/CoordinatorThread.java",
-                        "failure == null ? settled(answer) : SETTLED",
+                        "failure == null ? Futures.guarded(answer.settled()) : SETTLED",
                         "SETTLED",
                         55),
                 new Mutant(
