@@ -122,9 +122,9 @@ final class ProtocolDetector extends ByteToMessageDecoder implements ServedConne
             case CLIENT ->
                 with.clients()
                         .ifPresentOrElse(
-                                clients -> decrypt(ctx, with, clients.handlers(), () -> certify(clients)),
+                                clients -> decrypt(ctx, clients.handlers(), () -> certify(clients)),
                                 () -> refuseTls(ctx, in));
-            case BROKER -> decrypt(ctx, with, with.brokers().orElseThrow().handlers(), peer::certifiedAsBroker);
+            case BROKER -> decrypt(ctx, with.brokers().orElseThrow().handlers(), peer::certifiedAsBroker);
             case VOTER ->
                 become(ctx, Peer.Protocol.RAFT, with.brokers().orElseThrow().raft());
         }
@@ -139,8 +139,7 @@ final class ProtocolDetector extends ByteToMessageDecoder implements ServedConne
      *
      * @param certified runs before it gets the first ones; if it throws, the connection is closed unserved
      */
-    private void decrypt(
-            ChannelHandlerContext ctx, Encryption with, Function<Channel, SslHandler> handlers, Runnable certified) {
+    private void decrypt(ChannelHandlerContext ctx, Function<Channel, SslHandler> handlers, Runnable certified) {
         memory.buffers().copyFrames();
         ProtocolDetector inside = new ProtocolDetector(channel, peer, memory, protocols, Optional.empty(), foreign);
         SslHandler tls = handlers.apply(channel);

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 public final class Busy {
     private Busy() {}
 
-    /** @param what the work that has filled the queue, such as "deletions" */
+    /** {@code what} is the work that has filled the queue, such as "deletions". */
     public static BrokerException with(String what, Throwable cause) {
         return new BrokerException(
                 ErrorCode.COORDINATOR_NOT_AVAILABLE, "too many " + what + " at once, or the broker stops", cause);

@@ -61,11 +61,6 @@ public final class JsonRecord implements ApiMessage {
 
     @Override
     public void writeFields(JsonGenerator out) throws IOException {
-        writeFieldsTo(out);
-    }
-
-    /** Writes only the fields, into an object that may have other fields. */
-    public void writeFieldsTo(JsonGenerator out) throws IOException {
         if (offset >= 0) {
             out.writeNumberField("offset", offset);
         }

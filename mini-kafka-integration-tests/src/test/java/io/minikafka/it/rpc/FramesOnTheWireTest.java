@@ -3,11 +3,11 @@ package io.minikafka.it.rpc;
 import static io.minikafka.it.BrokerTestBase.assertServes;
 import static io.minikafka.it.BrokerTestBase.latestOffset;
 import static io.minikafka.it.BrokerTestBase.utf8;
-import static io.minikafka.it.BrokerTestBase.values;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.doubles.RawClient;
 import io.minikafka.doubles.RawClient.Answer;
+import io.minikafka.it.BrokerTestBase;
 import io.minikafka.it.TestBatches;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -166,7 +166,8 @@ final class FramesOnTheWireTest extends OneBrokerTestBase {
         client.write(together.toByteArray());
 
         for (int id = 1; id <= 40; id++) {
-            assertThat(values(client.await(id).result().at("/partitions/0"))).hasSize(1);
+            assertThat(BrokerTestBase.values(client.await(id).result().at("/partitions/0")))
+                    .hasSize(1);
         }
         assertThat(client.await(-1).code()).isEqualTo(-32700);
         assertThat(client.isAtEnd()).isTrue();
@@ -338,7 +339,7 @@ final class FramesOnTheWireTest extends OneBrokerTestBase {
                 "fetch",
                 "{maxWaitMs:300,minBytes:100000,format:'json',"
                         + "partitions:[{topic:'orders',partition:0,offset:0}]}");
-        assertThat(values(fetched.result().at("/partitions/0"))).containsExactly("told");
+        assertThat(BrokerTestBase.values(fetched.result().at("/partitions/0"))).containsExactly("told");
     }
 
     @Test

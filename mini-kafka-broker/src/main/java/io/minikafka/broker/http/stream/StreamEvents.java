@@ -61,7 +61,7 @@ final class StreamEvents {
                         cursor.offset(), cursor.timestamp(), key, cursor.value(), cursor.headers(), transaction);
         return event(id.map(text -> "id: " + text + "\n").orElse(""), Json.objectOf(out -> {
             out.writeNumberField("partition", tail.number());
-            record.writeFieldsTo(out);
+            record.writeFields(out);
             for (Map.Entry<String, Json.Writer> field : more.entrySet()) {
                 out.writeFieldName(field.getKey());
                 field.getValue().writeTo(out);
