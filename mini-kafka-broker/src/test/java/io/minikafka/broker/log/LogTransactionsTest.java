@@ -222,6 +222,18 @@ final class LogTransactionsTest {
                 () -> test.log.transactions().append(new TransactionMarker(7, (short) 2, true, -1, 2), 0));
     }
 
+    /** The copy of a running broker can have a partition from before an abort, and its coordinator from after the next commit. */
+    @Test
+    void theCommitOfALaterTransactionDoesNotCommitOneThatHasLostItsMarker() {
+        write(7, 0, 0, "aborted");
+
+        assertRefused(ErrorCode.INVALID_PRODUCER_EPOCH, () -> test.end(7, 2, true));
+
+        assertThat(stableOffset()).isZero();
+        test.end(7, 1, false);
+        assertThat(committedFrom(0)).isEmpty();
+    }
+
     @Test
     void withVersionOneTheSameEpochGoesOn() {
         test.appendTransactional(transactional(7, 0, 0, "a", "b"), 1);

@@ -95,7 +95,7 @@ record ProducerRules(TopicPartition partition) {
      * Whether a marker ends the open transaction. If not, it came for a transaction without records in this log, or it is
      * repeated.
      *
-     * @throws BrokerException INVALID_PRODUCER_EPOCH if a later transaction has begun, TRANSACTION_COORDINATOR_FENCED if a
+     * @throws BrokerException INVALID_PRODUCER_EPOCH if it is for another transaction, TRANSACTION_COORDINATOR_FENCED if a
      *     later coordinator has written a marker
      */
     boolean ends(TransactionMarker marker, Optional<ProducerState> state) {
@@ -105,6 +105,12 @@ record ProducerRules(TopicPartition partition) {
         ProducerState known = state.get();
         if (marker.producerEpoch() < known.epoch() || (known.isOpen() && isRepeated(marker, known))) {
             throw oldEpoch(marker.producerId(), marker.producerEpoch(), known.epoch());
+        }
+        // If the open one has lost its marker, it may have been aborted. OpenTransactionCheck ends it.
+        boolean isOfLaterOne = marker.raisesEpoch() && marker.producerEpoch() > known.epoch() + 1;
+        if (known.isOpen() && marker.committed() && isOfLaterOne) {
+            throw new BrokerException(
+                    ErrorCode.INVALID_PRODUCER_EPOCH, marker + " is not for the open transaction in " + partition);
         }
         if (marker.coordinatorEpoch() < known.coordinatorEpoch()) {
             throw new BrokerException(
