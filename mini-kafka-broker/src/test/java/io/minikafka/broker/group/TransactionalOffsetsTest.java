@@ -122,6 +122,16 @@ final class TransactionalOffsetsTest {
     }
 
     @Test
+    void theCommitOfALaterTransactionDoesNotCommitOffsetsThatHaveLostTheirMarker() {
+        commit(0, 10, 0);
+
+        end(2, true);
+
+        assertThat(harness.committed(order(0))).isEqualTo(-1);
+        assertThat(stableError(0)).contains(ErrorCode.UNSTABLE_OFFSET_COMMIT);
+    }
+
+    @Test
     void offsetsThatComeBehindTheEndOfTheirTransactionAreRefused() {
         long guard = harness.coordinator.transactions.guard(PRODUCER);
         end(1, false);

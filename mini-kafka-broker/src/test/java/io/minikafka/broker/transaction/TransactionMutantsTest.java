@@ -65,7 +65,7 @@ final class TransactionMutantsTest {
                 new Mutant(
                         "a late marker is accepted",
                         LOG + "producer/ProducerRules.java",
-                        "|| (known.isOpen() && isRepeated(marker, known))",
+                        "|| (known.isOpen() && !marker.ends(known.epoch()))",
                         "",
                         27),
                 new Mutant(

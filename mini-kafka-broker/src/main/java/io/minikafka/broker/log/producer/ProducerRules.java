@@ -103,14 +103,8 @@ record ProducerRules(TopicPartition partition) {
             return false;
         }
         ProducerState known = state.get();
-        if (marker.producerEpoch() < known.epoch() || (known.isOpen() && isRepeated(marker, known))) {
+        if (marker.producerEpoch() < known.epoch() || (known.isOpen() && !marker.ends(known.epoch()))) {
             throw oldEpoch(marker.producerId(), marker.producerEpoch(), known.epoch());
-        }
-        // If the open one has lost its marker, it may have been aborted. OpenTransactionCheck ends it.
-        boolean isOfLaterOne = marker.raisesEpoch() && marker.producerEpoch() > known.epoch() + 1;
-        if (known.isOpen() && marker.committed() && isOfLaterOne) {
-            throw new BrokerException(
-                    ErrorCode.INVALID_PRODUCER_EPOCH, marker + " is not for the open transaction in " + partition);
         }
         if (marker.coordinatorEpoch() < known.coordinatorEpoch()) {
             throw new BrokerException(

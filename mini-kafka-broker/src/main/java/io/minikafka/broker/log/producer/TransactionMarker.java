@@ -18,9 +18,15 @@ public record TransactionMarker(
         return transactionVersion >= 2;
     }
 
-    /** Whether it can end a transaction with this producer epoch. If not, it is a late marker of an earlier one. */
+    /**
+     * Whether it can end a transaction with this producer epoch. If not, it is a late marker of an earlier one, or the commit of a later
+     * one. Then the transaction has lost its own marker and may have been aborted, so {@code OpenTransactionCheck} has to end it.
+     */
     public boolean ends(short epoch) {
-        return raisesEpoch() ? epoch < producerEpoch : epoch <= producerEpoch;
+        if (!raisesEpoch()) {
+            return epoch <= producerEpoch;
+        }
+        return committed ? epoch + 1 == producerEpoch : epoch < producerEpoch;
     }
 
     public ByteBuffer toBatch(long nowMs) {
