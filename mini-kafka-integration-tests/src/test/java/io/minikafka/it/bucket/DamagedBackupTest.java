@@ -112,7 +112,7 @@ final class DamagedBackupTest {
         try (BackedUpBroker broker = new BackedUpBroker(folder).start("lost")) {
             writeSegments(broker, "a", "b");
             broker.produce("orders", "before");
-            String time = Instant.ofEpochMilli(broker.save()).toString();
+            Instant saved = Instant.ofEpochMilli(broker.save());
             writeSegment(broker, "c");
             broker.produce("orders", "lost");
             broker.save();
@@ -122,8 +122,16 @@ final class DamagedBackupTest {
             broker.stop();
             Files.delete(lost);
 
-            assertThat(broker.restore("new", "--take-over").err())
-                    .contains(lost.getFileName() + " is missing", "orders-0 has lost offsets 1 to 1", "--at " + time);
+            String refusal = broker.restore("new", "--take-over").err();
+            assertThat(refusal)
+                    .contains(lost.getFileName() + " is missing", "orders-0 has lost offsets 1 to 1", "--at ");
+            // If the round of the start came late, it has saved the same state, and its time is the one to name.
+            String time = refusal.split("--at ", 2)[1].split(" ", 2)[0];
+            assertThat(Instant.parse(time)).isBeforeOrEqualTo(saved);
+            broker.restored("earlier", "--copy", "--at", time);
+            assertThat(broker.startWithoutBucket("earlier").read("orders")).containsExactly("0:before");
+            assertThat(broker.read("logs")).containsExactly("0:a", "1:b");
+            broker.stop();
             broker.restored("new", "--take-over", "--dry-run", "--at", time);
             assertThat(broker.restored("new", "--take-over", ACCEPT))
                     .contains("Nothing expires")
