@@ -59,6 +59,10 @@ final class ClusterEmptyReplicaTest {
     void anEmptyReplicaIsNotElectedBecauseTheRestorePointsCannotBeRead() throws IOException {
         try (ClusterNodes nodes = new ClusterNodes(folder, 2)) {
             startWithRecords(nodes);
+            while (nodes.newestPoint().isFull()) { // without a later one, the bucket would just be empty
+                nodes.produce(2, "kept", "c");
+                nodes.save(1);
+            }
             nodes.stop(2);
             nodes.stop(1);
             ClusterNodes.delete(nodes.data(2));
