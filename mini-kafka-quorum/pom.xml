@@ -16,6 +16,7 @@
     <properties>
         <!-- Its tests mostly wait for elections, and the integration tests wait for them. -->
         <minikafka.forks>2</minikafka.forks>
+        <minikafka.concurrentTests>4</minikafka.concurrentTests>
     </properties>
 
     <dependencies>
@@ -122,8 +123,8 @@
                         <configurationParameters>
                             junit.jupiter.execution.parallel.enabled=true
                             junit.jupiter.execution.parallel.config.strategy=fixed
-                            junit.jupiter.execution.parallel.config.fixed.parallelism=4
-                            junit.jupiter.execution.parallel.config.fixed.max-pool-size=4
+                            junit.jupiter.execution.parallel.config.fixed.parallelism=${minikafka.concurrentTests}
+                            junit.jupiter.execution.parallel.config.fixed.max-pool-size=${minikafka.concurrentTests}
                         </configurationParameters>
                     </properties>
                 </configuration>
