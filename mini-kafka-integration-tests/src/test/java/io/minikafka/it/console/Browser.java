@@ -171,7 +171,8 @@ final class Browser implements AutoCloseable {
     }
 
     void awaitText(String css, String text) {
-        await().withMessage(() -> "\"" + text + "\" in " + css + ", which says: " + textOf(css))
+        await().withMessage(() -> "\"%s\" in %s, which says: %s; the page %s says: %s"
+                        .formatted(text, css, textOf(css), driver.getCurrentUrl(), textOf("main")))
                 .until(d -> textOf(css).contains(text));
     }
 

@@ -116,7 +116,7 @@ final class BusyDeployment {
     /** Starts it, unless it runs. */
     void start() throws IOException {
         if (broker == null && isCluster()) {
-            cluster.start(3);
+            cluster.startUnsettled(3); // a throttled move of an earlier case may still run
             broker = cluster.broker(3);
         } else if (broker == null) {
             Stream<String> settings = SETTINGS.entrySet().stream().map(one -> one.getKey() + "=" + one.getValue());
