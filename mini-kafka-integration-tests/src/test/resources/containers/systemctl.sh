@@ -32,7 +32,7 @@ case " $* " in
     *' start '*) start ;;
     *' stop '*) [ ! -f /run/service.pid ] || stop ;;
     *' try-restart '*) [ ! -f /run/service.pid ] || { stop && start; } ;;
-    *' is-active '*) [ -f /run/service.pid ] ;;
+    *' show -P ActiveState '*) if [ -f /run/service.pid ]; then echo active; else echo inactive; fi ;;
     *' show -P ExecStart '*) echo "{ path=/usr/bin/mini-kafka ; argv[]=$(value ExecStart) ; ignore_errors=no }" ;;
     *' show '*) echo "User=$(value User)" ;;
     *' --pipe '*)
