@@ -101,6 +101,8 @@ final class PodRunner {
             ready = Engine.run(engine.onHost(probe)).status() == 0 ? "True" : "False";
         } else if (process.exitValue() == 0) {
             restart(name);
+            // Only a removed broker ends that way. Let it refuse to start before its pod is deleted.
+            container(name).process().waitFor(Container.DEADLINE);
         }
         if (!pod.at("/status/phase").asText().equals(phase)
                 || !pod.at("/status/conditions/0/status").asText().equals(ready)) {
