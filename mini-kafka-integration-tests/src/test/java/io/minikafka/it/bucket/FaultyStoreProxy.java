@@ -38,6 +38,7 @@ final class FaultyStoreProxy implements AutoCloseable {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         FaultyStoreProxy proxy = new FaultyStoreProxy(store, server);
         server.createContext("/", proxy::serve);
+        server.setExecutor(Thread::startVirtualThread); // a request that the store delays must not delay the others
         server.start();
         return proxy;
     }
