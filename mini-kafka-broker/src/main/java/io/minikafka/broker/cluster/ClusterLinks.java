@@ -38,9 +38,10 @@ public final class ClusterLinks {
     private final LinkChecks checks;
     private final LinkDamping damping;
 
-    private volatile Set<Integer> misfits = Set.of();
+    private volatile Set<Integer> blamed = Set.of();
     private volatile boolean isMisfit;
     private volatile Set<Integer> cutOffFrom = Set.of();
+    private long notControllerMs; // when this node was last not the controller
     private int roundsWithoutLease;
     private Standing standing = Standing.NORMAL;
     private boolean hasJustHandedOver;
@@ -67,6 +68,7 @@ public final class ClusterLinks {
                 id -> metadata.newest().brokers().containsKey(id));
         checks = new LinkChecks(context, peers, reports, clusterId, Duration.ofMillis(timeoutMs));
         damping = new LinkDamping(timeoutMs * 5 / 2);
+        notControllerMs = context.nowMs();
     }
 
     /** Checks the links, and returns the standing that they call for. To be called twice a second. */
@@ -80,7 +82,9 @@ public final class ClusterLinks {
         MetadataImage image = metadata.newest();
         List<LinkReport> known = reports.all();
         LinkComparison comparison = new LinkComparison(image, known);
-        misfits = comparison.misfits(controller);
+        Set<Integer> misfits = comparison.misfits(controller);
+        notControllerMs = controller == self ? notControllerMs : context.nowMs();
+        blamed = context.nowMs() - notControllerMs > timeoutMs * 3 / 2 ? misfits : Set.of();
         // Without a controller that answers, the others may be down. If they are not, they fence this node.
         isMisfit = (wasAside || image.brokers().containsKey(controller)) && misfits.contains(self);
         boolean isAside = damping.update(isMisfit, () -> comparison.waitsFor(self), context.nowMs());
@@ -162,9 +166,12 @@ public final class ClusterLinks {
         return isMisfit;
     }
 
-    /** Whether the links of this node are the reason why not all nodes reach each other. */
+    /**
+     * Whether the links of that node are the reason why not all nodes reach each other. A new controller blames nobody for a session:
+     * all have had no answer, and the first to report the loss of its predecessor may look like the faulty one.
+     */
     boolean blames(int node) {
-        return misfits.contains(node);
+        return blamed.contains(node);
     }
 
     /** Why this node has stepped aside, if its links are the reason. */
