@@ -167,7 +167,9 @@ public record MetadataImage(
     /** @param configs by mirror; one that is not named gets none */
     MetadataImage withSourceConfigs(Map<String, Map<String, String>> configs) {
         Map<String, MirrorImage> changed = new TreeMap<>(mirrors);
-        changed.replaceAll((name, mirror) -> mirror.withSourceConfig(configs.getOrDefault(name, Map.of())));
+        for (MirrorImage mirror : mirrors.values()) { // a lambda would load the class in a broker without mirrors
+            changed.put(mirror.name(), mirror.withSourceConfig(configs.getOrDefault(mirror.name(), Map.of())));
+        }
         return withMirrors(changed);
     }
 
