@@ -78,9 +78,7 @@ final class FreeRoomTest extends BrokerTestBase {
     }
 
     private void restart(FileSystem disk) throws IOException {
-        // A disk of this size gets no journal. The faulty one does not tell its size, so a journal would try to take
-        // all
-        // of it in the background.
+        // A disk this small gets no journal. The faulty one does not tell its size, so a journal would fill it.
         start(disk, "log.retention.check.interval.ms=100", "log.segment.bytes=500000", "log.journal.file.bytes=0");
         client = connect();
     }
