@@ -9,6 +9,7 @@ import io.minikafka.common.api.LinkReport;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -38,10 +39,10 @@ public final class ClusterLinks {
     private final LinkChecks checks;
     private final LinkDamping damping;
 
-    private volatile Set<Integer> blamed = Set.of();
+    private volatile Set<Integer> misfits = Set.of();
     private volatile boolean isMisfit;
     private volatile Set<Integer> cutOffFrom = Set.of();
-    private long notControllerMs; // when this node was last not the controller
+    private volatile long notControllerMs; // when this node was last not the controller
     private int roundsWithoutLease;
     private Standing standing = Standing.NORMAL;
     private boolean hasJustHandedOver;
@@ -82,9 +83,8 @@ public final class ClusterLinks {
         MetadataImage image = metadata.newest();
         List<LinkReport> known = reports.all();
         LinkComparison comparison = new LinkComparison(image, known);
-        Set<Integer> misfits = comparison.misfits(controller);
-        notControllerMs = controller == self ? notControllerMs : context.nowMs();
-        blamed = context.nowMs() - notControllerMs > timeoutMs * 3 / 2 ? misfits : Set.of();
+        misfits = comparison.misfits(controller);
+        notControllerMs = metadata.controller().equals(OptionalInt.of(self)) ? notControllerMs : context.nowMs();
         // Without a controller that answers, the others may be down. If they are not, they fence this node.
         isMisfit = (wasAside || image.brokers().containsKey(controller)) && misfits.contains(self);
         boolean isAside = damping.update(isMisfit, () -> comparison.waitsFor(self), context.nowMs());
@@ -167,11 +167,12 @@ public final class ClusterLinks {
     }
 
     /**
-     * Whether the links of that node are the reason why not all nodes reach each other. A new controller blames nobody for a session:
+     * Whether the links of that node are the reason why not all nodes reach each other. A new controller spares active nodes for a session:
      * all have had no answer, and the first to report the loss of its predecessor may look like the faulty one.
      */
     boolean blames(int node) {
-        return blamed.contains(node);
+        boolean isNew = context.nowMs() - notControllerMs <= timeoutMs * 3 / 2;
+        return misfits.contains(node) && !(isNew && metadata.newest().isActive(node));
     }
 
     /** Why this node has stepped aside, if its links are the reason. */
