@@ -193,9 +193,12 @@ final class LastPollTest extends ConsumerTestBase {
 
         assertThat(records.records(partition(0)).get(0).partition()).isZero();
 
-        assertThat(consumer.poll(LONG).records(partition(1)))
-                .extracting(ConsumerRecord::offset)
-                .contains(records.firstOffset(partition(1)));
+        ConsumerRecords<String, String> next;
+        do { // later records of the first partition may come before
+            next = consumer.poll(LONG);
+            assertThat(next.count()).isPositive();
+        } while (!next.partitions().contains(partition(1)));
+        assertThat(next.firstOffset(partition(1))).isEqualTo(records.firstOffset(partition(1)));
     }
 
     @Test
