@@ -15,6 +15,8 @@
 
     <properties>
         <maven.compiler.release>11</maven.compiler.release>
+        <!-- The other modules wait for its tests. -->
+        <minikafka.forks>2</minikafka.forks>
     </properties>
 
     <dependencies>

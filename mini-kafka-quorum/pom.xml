@@ -16,7 +16,7 @@
     <properties>
         <!-- Its tests mostly wait for elections, and the integration tests wait for them. -->
         <minikafka.forks>2</minikafka.forks>
-        <minikafka.concurrentTests>4</minikafka.concurrentTests>
+        <minikafka.concurrentTests>8</minikafka.concurrentTests>
     </properties>
 
     <dependencies>

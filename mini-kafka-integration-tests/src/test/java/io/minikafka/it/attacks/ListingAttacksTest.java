@@ -30,7 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(60)
 @Tag("overload")
-@Tag("representative")
 final class ListingAttacksTest {
     private static final String OTHER_HOST = "127.0.0.3";
     private static final int PARTITIONS = 500;
@@ -53,6 +52,7 @@ final class ListingAttacksTest {
     }
 
     @Test
+    @Tag("representative")
     void offsetsWithMegabytesOfMetadataThatAreNotRead() throws Exception {
         String metadata = "m".repeat(4000);
         String offsets =

@@ -23,6 +23,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -159,6 +160,7 @@ final class ClusterRoundsTest {
     }
 
     @Test
+    @Tag("long")
     void brokersWithLoginsSaveBesideANodeThatIsOnlyAController() throws Exception {
         ClusterKeyFiles.make(folder.resolve("cluster.p12"), folder.resolve("cluster.pem"));
         try (ClusterNodes nodes = new ClusterNodes(folder, 3)) {

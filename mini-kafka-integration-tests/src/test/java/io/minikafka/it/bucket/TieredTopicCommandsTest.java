@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -185,6 +186,7 @@ final class TieredTopicCommandsTest {
     }
 
     @Test
+    @Tag("long")
     void consumeSaysThatItWaitsForAMissingObject() throws Exception {
         startWithOldRecord();
         Path segments = folder.resolve("bucket/segments");

@@ -146,6 +146,7 @@ final class GroupVerdictTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"classic", "consumer"})
+    @Tag("long")
     void kafkasConsumerThatPollsTooLateIsRepeatedlyEvicted(String protocol) throws Exception {
         try (Broker broker = startWithTopic("")) {
             produce(broker, 0, "{value:'slow'}");

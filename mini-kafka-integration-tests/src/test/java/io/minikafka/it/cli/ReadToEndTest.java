@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A command that reads to the end has everything or fails. The topic has a record, an open transaction, and another record. */
@@ -60,6 +61,7 @@ final class ReadToEndTest extends CliTestBase {
     }
 
     @Test
+    @Tag("long")
     void eachCommandFailsIfATransactionOutlastsItsTimeout() {
         try (var producer = openTransactionIn("stuck")) {
             for (String command : COMMANDS.keySet()) {

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,7 @@ final class ClusterFormingTest {
     }
 
     @Test
+    @Tag("long")
     void brokersFindEachOtherAfterAllHaveMovedAlsoToTheAddressOfAnotherOne() throws IOException {
         List<Integer> ports = FreePorts.choose(5);
         String clusterId;

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,7 @@ final class PatientStartTest {
     private Path folder;
 
     @Test
+    @Tag("long")
     void theTopicOfTheGroupsIsCreatedWhenTheControllerCanDecideAgain() {
         try (TestCluster cluster = new TestCluster(folder, 1, Map.of())) {
             AtomicLong firstNanos = new AtomicLong();

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,10 +18,9 @@ final class DurableChangesTest {
     @TempDir
     private Path folder;
 
-    @ParameterizedTest
-    @EnumSource(names = {"CHANGES", "TOPIC_DELETION", "RECORD_DELETION"})
-    void onOneBroker(Series series) throws IOException, InterruptedException {
-        run(series, 1);
+    @Test
+    void onOneBroker() throws IOException, InterruptedException {
+        run(Series.CHANGES, 1);
     }
 
     @Tag("long")

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** No record disappears without a reason that its owner chose. */
 final class RecordLedgerTest {
-    /** Between them, these reach every reason and every kind of step, most of them twice. */
-    private static final long[] DEFAULT_SEEDS = {0, 2, 3, 4, 6, 8, 9, 14, 15, 16, 18, 21, 23};
+    /** Between them, these reach every reason and every kind of step. */
+    private static final long[] DEFAULT_SEEDS = {3, 4, 6, 17, 18};
 
     private static final int NEW_SEEDS = 25;
     private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -30,6 +30,7 @@ import java.util.Map;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,6 +66,7 @@ final class MirroredSchemasAndAclsTest {
     }
 
     @Test
+    @Tag("long")
     void theyReachAClusterWhileItCopiesAndALastTimeAtThePromotion() throws Exception {
         Path key = folder.resolve("cluster.p12");
         ClusterKeyFiles.make(key, folder.resolve("cluster.pem"));

@@ -53,6 +53,7 @@ final class WhoIsConnectedTest {
     }
 
     @Test
+    @Tag("long")
     void soAreSomeOfThemOnEachNamedListener() throws Exception {
         Random random = new Random(Seeds.one());
 
