@@ -922,6 +922,10 @@
                             <phase>${spotless.phase}</phase>
                             <configuration>
                                 <filePatterns>${minikafka.linted}</filePatterns>
+                                <!-- It would write to target, which .ci/run cleans at the same time. -->
+                                <upToDateChecking>
+                                    <enabled>false</enabled>
+                                </upToDateChecking>
                             </configuration>
                         </execution>
                     </executions>

@@ -13,11 +13,6 @@
     <name>Mini Kafka: formats</name>
     <description>Avro, Protobuf and JSON Schema. The broker and the command line load it at its first use.</description>
 
-    <properties>
-        <!-- The broker waits for its tests. -->
-        <minikafka.forks>2</minikafka.forks>
-    </properties>
-
     <dependencies>
         <!-- The programs that load this module have these three. -->
         <dependency>

@@ -15,7 +15,7 @@
 
     <properties>
         <!-- Its tests mostly wait for elections, and the integration tests wait for them. -->
-        <minikafka.forks>2</minikafka.forks>
+        <minikafka.forks>3</minikafka.forks>
         <minikafka.concurrentTests>8</minikafka.concurrentTests>
     </properties>
 

@@ -23,10 +23,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** What one voter keeps on its disk. */
 @Timeout(120)
 @Tag("slow")
+@Execution(ExecutionMode.CONCURRENT) // they mostly wait for elections
 final class RatisFilesTest {
     private RelayedMachines machines;
     private Voter voter = new Voter(1);
