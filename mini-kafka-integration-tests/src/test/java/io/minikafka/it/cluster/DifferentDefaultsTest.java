@@ -26,7 +26,8 @@ final class DifferentDefaultsTest {
         try (TestCluster cluster = new TestCluster(folder, 3, settings)) {
             cluster.start(1, 2, 3);
             String address = TestBroker.addressOf(cluster.broker(1));
-            assertThat(differences(address)).isEmpty();
+            await().atMost(Duration.ofSeconds(30))
+                    .untilAsserted(() -> assertThat(differences(address)).isEmpty());
 
             cluster.stop(3);
             settings.put("log.flush.policy", "os");

@@ -29,6 +29,11 @@ final class KafkaFetchTest extends KafkaTestBase {
     private MiniKafkaAdmin admin;
     private KafkaProducer<String, String> producer;
 
+    @Override
+    protected Map<String, String> brokerSettings() {
+        return Map.of("auto.create.topics.enable", "false"); // or the clients may bring a deleted topic back
+    }
+
     @BeforeEach
     void connect() {
         admin = new MiniKafkaAdmin(Map.of("bootstrap.servers", bootstrapServers()));

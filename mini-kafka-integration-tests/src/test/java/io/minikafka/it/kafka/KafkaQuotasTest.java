@@ -167,15 +167,17 @@ final class KafkaQuotasTest extends KafkaTestBase {
     void nativeClientsAreToldToo() throws ExecutionException, InterruptedException, IOException {
         limit(null, "producer_byte_rate", 1000);
         try (RawClient client = new RawClient(broker().address())) {
-            String value = "x".repeat(1500);
+            String value = "x".repeat(31_000);
             client.call("apiVersions", "{\"client\":{\"name\":\"native\"}}").result();
 
+            long startNanos = System.nanoTime();
             var answer = client.call(
                     "produce",
                     "{\"partitions\":[{\"topic\":\"orders\",\"partition\":0,\"records\":[{\"value\":\"" + value
                             + "\"}]}]}");
 
-            assertThat(answer.result().path("throttleTimeMs").asInt()).isBetween(400, 1000);
+            long tookMs = Duration.ofNanos(System.nanoTime() - startNanos).toMillis(); // which counts as waiting
+            assertThat(answer.result().path("throttleTimeMs").asLong()).isBetween(30_000 - tookMs, 31_000L);
         }
     }
 }

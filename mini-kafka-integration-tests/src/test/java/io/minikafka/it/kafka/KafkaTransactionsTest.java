@@ -117,7 +117,8 @@ final class KafkaTransactionsTest extends KafkaTestBase {
             producer.commitTransaction();
 
             assertThat(consumer.committed(Set.of(OUT)).get(OUT).offset()).isEqualTo(7);
-            assertThat(consumer.endOffsets(List.of(OUT))).containsEntry(OUT, 2L); // with the marker
+            await().untilAsserted(() ->
+                    assertThat(consumer.endOffsets(List.of(OUT))).containsEntry(OUT, 2L)); // with the marker
         }
     }
 

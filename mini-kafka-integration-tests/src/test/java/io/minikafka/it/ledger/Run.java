@@ -1,6 +1,8 @@
 package io.minikafka.it.ledger;
 
 import io.minikafka.admin.ConfigEntry;
+import io.minikafka.admin.TransactionListing;
+import io.minikafka.admin.TransactionState;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -68,7 +70,16 @@ final class Run {
 
     void audit() {
         auditedLines = shell.transcript().size();
+        Violation.unless(eventually(() -> ending().isEmpty()), "a transaction does not get its markers", ending());
         auditor.audit();
+    }
+
+    /** A commit or an abort returns before its markers are written. */
+    private List<TransactionListing> ending() {
+        return site.admin().listTransactions().join().stream()
+                .filter(listed -> listed.state() == TransactionState.PREPARE_COMMIT
+                        || listed.state() == TransactionState.PREPARE_ABORT)
+                .toList();
     }
 
     /** Enters the records that the broker has written by itself, without judging a step that is half done. */

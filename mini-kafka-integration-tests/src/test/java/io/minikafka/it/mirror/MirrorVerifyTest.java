@@ -65,9 +65,11 @@ final class MirrorVerifyTest extends CliTestBase {
         });
         create("move", source, "orders|dlq.orders");
 
-        assertThat(ok(run("mirror", "verify", "move")).out())
+        assertThat(ok(run("mirror", "verify", "move")).out()).contains("mirror move has no difference in 997 records;");
+        // The copy begins with a whole batch, and is trimmed afterwards.
+        eventually(() -> assertThat(ok(run("mirror", "verify", "move")).out())
                 .containsPattern("orders +equal +997 +0\n")
-                .endsWith("mirror move has no difference in 997 records; nothing was left out\n");
+                .endsWith("mirror move has no difference in 997 records; nothing was left out\n"));
         eventually(() -> assertThat(
                         ok(run("", PERSON, "mirror", "describe", "move")).out())
                 .containsPattern("SOURCE START +START HERE +SOURCE END +END HERE\n(.*\n)?orders +3 +3 +1,000 +1,000\n")
