@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -43,7 +42,7 @@ final class DeadConnectionTest {
             added.log = id == 1 ? machines.found(id, MetadataImage.EMPTY, added) : machines.open(id, added);
             voters.put(id, added);
             addresses.put(id, machines.address(id));
-            voters.get(1).log.setVoters(addresses).get(Voter.LIMIT.toSeconds(), TimeUnit.SECONDS);
+            voters.get(1).lead(addresses, voters.values());
         }
         await().atMost(LIMIT).until(() -> voters.keySet().stream().allMatch(id -> machines.connections(id) >= 2));
     }

@@ -13,7 +13,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordingFile;
@@ -42,9 +41,9 @@ final class DurableNamesTest {
             founder.log = machines.found(1, MetadataImage.EMPTY, founder);
             Map<Integer, InetSocketAddress> addresses = new HashMap<>(Map.of(1, machines.address(1)));
             for (int id = 2; id <= 3; id++) {
-                machines.open(id, voters.get(id - 1));
+                voters.get(id - 1).log = machines.open(id, voters.get(id - 1));
                 addresses.put(id, machines.address(id));
-                founder.log.setVoters(addresses).get(Voter.LIMIT.toSeconds(), TimeUnit.SECONDS);
+                founder.lead(addresses, voters);
             }
             founder.decide("a");
             voters.forEach(voter -> voter.waitForImage(founder.image()));

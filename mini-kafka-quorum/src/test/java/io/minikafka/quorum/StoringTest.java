@@ -11,9 +11,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,12 +33,10 @@ final class StoringTest {
         try (RelayedMachines machines = new RelayedMachines(folder)) {
             Voter controller = new Voter(1);
             controller.log = machines.found(1, MetadataImage.EMPTY, new Watcher(1, controller, machines.folder(1)));
-            machines.open(2, new Watcher(2, new Voter(2), machines.folder(2)));
+            Voter other = new Voter(2);
+            other.log = machines.open(2, new Watcher(2, other, machines.folder(2)));
             try {
-                controller
-                        .log
-                        .setVoters(Map.of(1, machines.address(1), 2, machines.address(2)))
-                        .get(Voter.LIMIT.toSeconds(), TimeUnit.SECONDS);
+                controller.lead(Map.of(1, machines.address(1), 2, machines.address(2)), List.of(other));
 
                 controller.decide(TEXT);
 

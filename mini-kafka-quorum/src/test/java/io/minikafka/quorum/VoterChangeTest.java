@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -57,7 +56,7 @@ final class VoterChangeTest {
             voters.put(id, added);
             Map<Integer, InetSocketAddress> addresses = new TreeMap<>();
             voters.keySet().forEach(voter -> addresses.put(voter, machines.address(voter)));
-            voters.get(IDS.get(0)).log.setVoters(addresses).get(Voter.LIMIT.toSeconds(), TimeUnit.SECONDS);
+            voters.get(IDS.get(0)).lead(addresses, voters.values());
         }
     }
 

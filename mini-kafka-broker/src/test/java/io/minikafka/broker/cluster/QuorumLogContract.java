@@ -92,11 +92,16 @@ public abstract class QuorumLogContract {
         machines.kill(voter.id);
     }
 
-    private void setVoters(Integer... ids) throws Exception {
+    private Map<Integer, InetSocketAddress> addresses(Integer... ids) {
         Map<Integer, InetSocketAddress> addresses = new TreeMap<>();
         for (int id : ids) {
             addresses.put(id, machines.address(id));
         }
+        return addresses;
+    }
+
+    private void setVoters(Integer... ids) throws Exception {
+        Map<Integer, InetSocketAddress> addresses = addresses(ids);
         await().atMost(Voter.LIMIT.multipliedBy(2)) // a busy machine may be too slow at first
                 .ignoreException(ExecutionException.class)
                 .until(
@@ -147,9 +152,9 @@ public abstract class QuorumLogContract {
     private Voter three() throws Exception {
         Voter founder = found(1);
         open(2);
-        setVoters(1, 2);
+        founder.lead(addresses(1, 2), voters.values());
         open(3);
-        setVoters(1, 2, 3);
+        founder.lead(addresses(1, 2, 3), voters.values());
         return founder;
     }
 

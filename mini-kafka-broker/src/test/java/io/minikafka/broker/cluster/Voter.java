@@ -8,11 +8,15 @@ import io.minikafka.broker.metadata.MetadataChange.PutBroker;
 import io.minikafka.broker.metadata.MetadataEntry;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.QuorumLog;
+import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -120,6 +124,22 @@ public final class Voter implements QuorumLog.Listener {
     public void decide(String host) throws Exception {
         assertThat(append(host).get(LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
         assertThat(image.brokers().get(9).host()).isEqualTo(host);
+    }
+
+    /** Sets the voters, and returns as their controller. A busy machine can cost it that role meanwhile. */
+    public void lead(Map<Integer, InetSocketAddress> addresses, Collection<Voter> voters) {
+        await().atMost(LIMIT.multipliedBy(2))
+                .pollDelay(Duration.ZERO)
+                .ignoreException(ExecutionException.class)
+                .until(() -> {
+                    for (Voter other : voters) {
+                        if (other.id != id && other.controls) {
+                            other.log.resign().get();
+                        }
+                    }
+                    log.setVoters(addresses).get();
+                    return controls;
+                });
     }
 
     public void waitForImage(MetadataImage expected) {
