@@ -65,10 +65,10 @@ final class VoterChangeTest {
     void aThirdVoterIsNamedWhenTheOthersCanDoWithoutTheController() throws Exception {
         try (RelayedMachines machines = new RelayedMachines(folder)) {
             CodeInjectionForTesting.put(RECEIVED, (self, leader, details) -> {
-                if (leader.toString().equals(IDS.get(0).toString())
-                        && makesThreeVoters((AppendEntriesRequestProto) details[1])) {
+                int controller = Integer.parseInt(leader.toString());
+                if (IDS.contains(controller) && makesThreeVoters((AppendEntriesRequestProto) details[1])) {
                     synchronized (named) { // so the other one cannot take the entry before the controller is asked
-                        named.add(voters.get(IDS.get(0)).log.voters().keySet());
+                        named.add(voters.get(controller).log.voters().keySet());
                     }
                 }
                 return true;

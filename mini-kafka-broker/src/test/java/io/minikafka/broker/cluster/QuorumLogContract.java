@@ -100,18 +100,6 @@ public abstract class QuorumLogContract {
         return addresses;
     }
 
-    private void setVoters(Integer... ids) throws Exception {
-        Map<Integer, InetSocketAddress> addresses = addresses(ids);
-        await().atMost(Voter.LIMIT.multipliedBy(2)) // a busy machine may be too slow at first
-                .ignoreException(ExecutionException.class)
-                .until(
-                        () -> {
-                            controller().log.setVoters(addresses).get();
-                            return true;
-                        },
-                        done -> done);
-    }
-
     private Voter controller() {
         return await().atMost(Voter.LIMIT)
                 .pollInterval(Duration.ofMillis(1))
@@ -346,14 +334,14 @@ public abstract class QuorumLogContract {
     void votersComeAndGo() throws Exception {
         Voter controller = three();
         open(4);
-        setVoters(1, 2, 3, 4);
+        controller.lead(addresses(1, 2, 3, 4), voters.values());
         open(5);
-        setVoters(1, 2, 3, 4, 5);
+        controller.lead(addresses(1, 2, 3, 4, 5), voters.values());
         controller.decide("a");
         allHave(controller.image());
 
         for (int gone = 5; gone > 3; gone--) {
-            setVoters(IntStream.range(1, gone).boxed().toArray(Integer[]::new));
+            controller.lead(addresses(IntStream.range(1, gone).boxed().toArray(Integer[]::new)), voters.values());
             awaitRemoval(gone);
             kill(voters.get(gone));
         }

@@ -87,6 +87,7 @@ final class ArchiveTest {
 
     @Test
     @Tag("install")
+    @Tag("representative")
     void itsBrokerRunsWithoutTheLauncherAsInTheReadme(@TempDir Path parent) throws Exception {
         follow(parent, "java -jar lib/mini-kafka-broker.jar --broker-id 1", "README.md");
     }

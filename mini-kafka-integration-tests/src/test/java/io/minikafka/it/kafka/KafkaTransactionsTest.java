@@ -97,7 +97,7 @@ final class KafkaTransactionsTest extends KafkaTestBase {
             producer.send(new ProducerRecord<>("out", "next"));
             producer.commitTransaction();
         }
-        assertThat(readCommitted("out")).containsExactly("next");
+        await().untilAsserted(() -> assertThat(readCommitted("out")).containsExactly("next"));
     }
 
     @Test

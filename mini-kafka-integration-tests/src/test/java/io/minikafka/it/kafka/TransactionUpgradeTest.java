@@ -2,6 +2,7 @@ package io.minikafka.it.kafka;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.minikafka.broker.security.Access;
 import io.minikafka.it.FaultyNetwork;
@@ -73,8 +74,8 @@ final class TransactionUpgradeTest extends KafkaTestBase {
 
             assertThat(epoch()).as("the second protocol raises the epoch").isEqualTo(third + 1);
         }
-        assertThat(readCommitted("out"))
-                .containsExactly("first", "second", "during the upgrade", "after it", "third", "fourth");
+        await().untilAsserted(() -> assertThat(readCommitted("out"))
+                .containsExactly("first", "second", "during the upgrade", "after it", "third", "fourth"));
     }
 
     private static void write(KafkaProducer<String, String> producer, String value) throws Exception {

@@ -71,6 +71,21 @@ final class RecordLedgerTest {
     }
 
     @Test
+    void theDefaultSeedsWriteAndRestartInEachWay() {
+        List<Step> steps = LongStream.of(DEFAULT_SEEDS)
+                .mapToObj(Sequences::of)
+                .flatMap(List::stream)
+                .toList();
+
+        assertThat(steps)
+                .contains(new SiteStep.Restart(true), new SiteStep.Restart(false))
+                .contains(new WriteStep.EndTransaction(true), new WriteStep.EndTransaction(false))
+                .<Class<?>>extracting(Step::getClass)
+                .contains(WriteStep.class.getPermittedSubclasses())
+                .contains(SiteStep.class.getPermittedSubclasses());
+    }
+
+    @Test
     void theReasonsOfTheModelAreThoseOfTheManual() throws IOException {
         List<String> rows = Files.readAllLines(Path.of("../docs/concepts.md")).stream()
                 .dropWhile(line -> !line.equals("## What deletes a record"))
