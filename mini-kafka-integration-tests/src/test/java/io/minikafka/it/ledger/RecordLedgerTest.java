@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** No record disappears without a reason that its owner chose. */
 final class RecordLedgerTest {
     /** Between them, these reach every reason and every kind of step. */
-    private static final long[] DEFAULT_SEEDS = {3, 4, 6, 17, 18};
+    private static final long[] DEFAULT_SEEDS = {3, 4, 6, 17, 18, 21, 22};
 
     private static final int NEW_SEEDS = 25;
     private static final Duration PATIENCE = Duration.ofSeconds(60);
